@@ -20,8 +20,8 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.16.9</version></dependency>
     <dependency>
-      <!-- Declared only for the build order: the tests start servers with bin/matriarch, which runs the jar of cli. -->
-      <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <!-- Only for the package cli.option. Servers are started with bin/matriarch, so their classes stay off this class path. -->
+      <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -9,6 +9,9 @@ import io.matriarch.bench.report.ReportRun;
 import io.matriarch.bench.wan.PrivateNetwork;
 import io.matriarch.bench.wan.WanBenchmark;
 import io.matriarch.bench.wan.WanOptions;
+import io.matriarch.cli.option.ArgumentEncoding;
+import io.matriarch.cli.option.ParserSettings;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
@@ -66,9 +69,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--duration",
-            paramLabel = "SECONDS",
-            description = "Measurement time per workload and round (default 5).")
-    int durationSeconds = 5;
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
+            description = "Measurement time per workload and round (default 5s)." + " A bare number is in seconds.")
+    long durationMillis = 5000;
 
     @Option(
             names = "--only",
@@ -160,11 +164,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     /** Runs the command. The exit code is 0 on success, 1 if a round failed, and 2 for invalid options. */
     public static void main(String[] arguments) {
+        ArgumentEncoding.exitIfDamaged(arguments);
         System.exit(commandLine().execute(arguments));
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new BenchCommand()).setCaseInsensitiveEnumValuesAllowed(true);
+        return ParserSettings.apply(new CommandLine(new BenchCommand()));
     }
 
     @Override
@@ -246,7 +251,7 @@ public final class BenchCommand implements Callable<Integer> {
                         etcd,
                         only,
                         given.hasMatchedOption("--rounds") && !isQuick ? rounds : 1,
-                        isQuick ? QUICK_DURATION : Duration.ofSeconds(durationSeconds),
+                        isQuick ? QUICK_DURATION : Duration.ofMillis(durationMillis),
                         servers,
                         connectionsPerServer,
                         window,
@@ -267,7 +272,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void requireValidSizes() {
         require(rounds >= 1, "--rounds must be at least 1");
-        require(durationSeconds >= 1, "--duration must be at least 1");
+        require(
+                durationMillis >= 1000 && durationMillis <= Duration.ofDays(365).toMillis(),
+                "--duration must be at least 1s and at most 365d, not " + TimeSpan.format(durationMillis));
         require(kills >= 1, "--kills must be at least 1");
         require(handOvers >= 1, "--hand-overs must be at least 1");
         require(servers >= 1 && servers <= 9, "--servers must be from 1 to 9");
@@ -280,7 +287,7 @@ public final class BenchCommand implements Callable<Integer> {
         requireValidSizes();
         boolean isDataKept = dataDirectory != null;
         Path directory = isDataKept ? dataDirectory : ChildProcesses.temporaryDirectory("matriarch-bench");
-        Duration duration = isQuick ? QUICK_DURATION : Duration.ofSeconds(durationSeconds);
+        Duration duration = isQuick ? QUICK_DURATION : Duration.ofMillis(durationMillis);
         return new BenchSettings(
                 workloads(),
                 flavors(),

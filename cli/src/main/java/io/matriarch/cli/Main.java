@@ -13,6 +13,7 @@ import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.history.HistoryCommand;
+import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.recover.RecoverCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.shell.ShellCommand;
@@ -23,6 +24,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -42,21 +44,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch demo                     show both elections and a failover",
-            "  matriarch server conf/zoo.cfg      run a server from a ZooKeeper configuration file",
+            "  matriarch server conf/zoo.cfg      run a server from a zoo.cfg file",
             "  matriarch shell ls /               read and write znodes with zkCli commands",
-            "  matriarch simulate --seeds 500     check invariants in a deterministic simulation",
-            "  matriarch log DIR                  print and verify a server's transaction logs",
-            "  matriarch backup --help            back up a running ensemble",
-            "  matriarch restore --help           restore a subtree or the database as it was",
-            "  matriarch recover zoo.cfg          plan the recovery from a lost quorum",
-            "  matriarch history --help           find out who changed or deleted a znode",
             "  matriarch adopt /opt/zookeeper     plan a migration from Apache ZooKeeper",
-            "  matriarch ensemble verify --help   compare the trees of a running ensemble",
-            "  matriarch explain --help           explain the result and duration of an election",
-            "  matriarch console --help           run the web console and its HTTP API",
-            "  matriarch elect -- COMMAND         run a command only while this instance leads",
-            "  matriarch leader --watch           show the leading and the waiting candidates",
-            "  matriarch bench                    benchmark against Apache ZooKeeper on this machine",
+            "  matriarch elect -- COMMAND         run a command only on the leader",
             "  matriarch help COMMAND             show the help for one command",
         },
         subcommands = {
@@ -102,10 +93,10 @@ public final class Main implements Callable<Integer> {
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
         commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
                 .versionProvider(new Version()));
-        return commandLine
+        commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+        return ParserSettings.apply(commandLine)
                 .setUsageHelpWidth(Columns.ofTerminal())
                 .setAbbreviatedOptionsAllowed(true)
-                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Main::printUsageError);
     }
 

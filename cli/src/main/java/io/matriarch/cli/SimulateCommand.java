@@ -70,10 +70,12 @@ final class SimulateCommand implements Callable<Integer> {
 
     @Option(
             names = "--duration",
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrMillis.class,
             defaultValue = "" + SimulationOptions.DEFAULT_DURATION_MILLIS,
             description = "Virtual time during which each run injects faults. Default: "
-                    + SimulationOptions.DEFAULT_DURATION_MILLIS + ". A recovery period follows.")
+                    + SimulationOptions.DEFAULT_DURATION_MILLIS + "ms. A recovery period follows."
+                    + " A bare number is in milliseconds.")
     private long durationMillis;
 
     @Option(names = "--trace", description = "Print every step. Intended for a single seed.")

@@ -1,5 +1,6 @@
 package io.matriarch.cli;
 
+import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.server.ServerProcess;
 import java.nio.file.Path;
 
@@ -12,14 +13,15 @@ public final class Start {
 
     /** Runs one command and exits with its exit code. */
     public static void main(String[] args) {
+        ArgumentEncoding.exitIfDamaged(args);
         if (isPlainServer(args)) {
             System.exit(ServerProcess.run(Path.of(args[1])));
         }
         Main.main(args);
     }
 
-    /** Returns whether the arguments are exactly {@code server CONF}, with no option and no argument file. */
+    /** Returns whether the arguments are exactly {@code server CONF}, with no option. */
     static boolean isPlainServer(String[] args) {
-        return args.length == 2 && args[0].equals("server") && !args[1].startsWith("-") && !args[1].startsWith("@");
+        return args.length == 2 && args[0].equals("server") && !args[1].startsWith("-");
     }
 }

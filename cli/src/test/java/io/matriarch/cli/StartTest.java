@@ -9,7 +9,7 @@ class StartTest {
     void onlyAServerWithItsFileNeedsNoOptions() {
         assertThat(isPlainServer("server", "zoo.cfg")).isTrue();
         assertThat(isPlainServer("server", "--help")).isFalse();
-        assertThat(isPlainServer("server", "@arguments")).isFalse();
+        assertThat(isPlainServer("server", "@zoo.cfg")).isTrue();
         assertThat(isPlainServer("server")).isFalse();
         assertThat(isPlainServer("server", "zoo.cfg", "more")).isFalse();
         assertThat(isPlainServer("demo", "zoo.cfg")).isFalse();

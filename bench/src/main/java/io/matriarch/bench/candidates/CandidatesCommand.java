@@ -1,5 +1,6 @@
 package io.matriarch.bench.candidates;
 
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -48,16 +49,19 @@ public final class CandidatesCommand implements Callable<Integer> {
 
     @Option(
             names = "--session-timeout",
-            paramLabel = "MILLIS",
-            defaultValue = "4000",
-            description = "Session timeout of the candidates (default 4000).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            defaultValue = "4s",
+            description = "Session timeout of the candidates (default 4s)." + " A bare number is in milliseconds.")
     private int timeoutMillis;
 
     @Option(
             names = "--tick",
-            paramLabel = "MILLIS",
-            defaultValue = "500",
-            description = "tickTime of the server, to which session expiry is rounded (default 500).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            defaultValue = "500ms",
+            description = "tickTime of the server, to which session expiry is rounded (default 500ms)."
+                    + " A bare number is in milliseconds.")
     private int tickMillis;
 
     /** Creates the command; picocli sets the options. */
@@ -65,7 +69,7 @@ public final class CandidatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (runs < 1 || crashes < 1 || timeoutMillis < 2 * tickMillis || tickMillis < 1) {
+        if (runs < 1 || crashes < 1 || timeoutMillis < 2L * tickMillis || tickMillis < 1) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--runs, --crashes and --tick must be at least 1, and --session-timeout" + " at least two ticks");

@@ -1,6 +1,7 @@
 package io.matriarch.bench.candidates;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -68,10 +69,12 @@ public final class KillsCommand implements Callable<Integer> {
 
     @Option(
             names = "--warm-up",
-            paramLabel = "SECONDS",
-            defaultValue = "10",
-            description = "Warm-up time for the servers; 0 measures freshly started servers (default 10).")
-    private int warmUpSeconds;
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
+            defaultValue = "10s",
+            description = "Warm-up time for the servers; 0 measures freshly started servers (default 10s)."
+                    + " A bare number is in seconds.")
+    private long warmUpMillis;
 
     @Option(names = "--etcd", paramLabel = "DIR", description = "Directory of etcd and etcdctl (default: the PATH).")
     private @Nullable Path etcd;
@@ -86,7 +89,7 @@ public final class KillsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (kills < 1 || others < 0 || warmUpSeconds < 0) {
+        if (kills < 1 || others < 0) {
             throw new ParameterException(
                     spec.commandLine(), "--kills must be at least 1, and --others and --warm-up at least 0");
         }
@@ -100,7 +103,7 @@ public final class KillsCommand implements Callable<Integer> {
                                         .map(ServerProcess::clientAddress)
                                         .toList(),
                                 ShortSession::use)
-                        .run(Duration.ofSeconds(warmUpSeconds), Duration.ZERO);
+                        .run(Duration.ofMillis(warmUpMillis), Duration.ZERO);
                 measure(flavor, servers.connectString(), out);
             }
         }

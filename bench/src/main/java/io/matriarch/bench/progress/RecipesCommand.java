@@ -1,5 +1,6 @@
 package io.matriarch.bench.progress;
 
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
@@ -56,8 +57,10 @@ public final class RecipesCommand implements Callable<Integer> {
 
     @Option(
             names = "--session-timeout",
-            paramLabel = "MILLIS",
-            description = "Session timeout of the instances, at least 5000 (default 6000).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            description = "Session timeout of the instances, at least 5s (default 6s)."
+                    + " A bare number is in milliseconds.")
     private int timeoutMillis = 6000;
 
     @Option(

@@ -1,6 +1,9 @@
 package io.matriarch.bench.soak;
 
 import io.matriarch.bench.progress.RecipesCommand;
+import io.matriarch.cli.option.ArgumentEncoding;
+import io.matriarch.cli.option.ParserSettings;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
@@ -9,19 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * {@code matriarch soak}: runs candidate processes against real servers, injects faults into both, and checks that there are never two
@@ -48,9 +48,9 @@ public final class SoakCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "TIME",
             defaultValue = "10m",
-            converter = Span.class,
+            converter = TimeSpan.class,
             description = "How long to inject faults, such as 90s or 10m (default 10m).")
-    private Duration duration;
+    private long durationMillis;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: chosen and printed).")
     private @Nullable Long seed;
@@ -85,16 +85,18 @@ public final class SoakCommand implements Callable<Integer> {
 
     @Option(
             names = "--session-timeout",
-            paramLabel = "MILLIS",
-            defaultValue = "4000",
-            description = "Session timeout of the candidates (default 4000).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            defaultValue = "4s",
+            description = "Session timeout of the candidates (default 4s)." + " A bare number is in milliseconds.")
     private int timeoutMillis;
 
     @Option(
             names = "--tick",
-            paramLabel = "MILLIS",
-            defaultValue = "500",
-            description = "tickTime of the servers (default 500).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            defaultValue = "500ms",
+            description = "tickTime of the servers (default 500ms)." + " A bare number is in milliseconds.")
     private int tickMillis;
 
     @Option(
@@ -124,12 +126,14 @@ public final class SoakCommand implements Callable<Integer> {
 
     /** Runs the command and exits with its exit code. */
     public static void main(String[] arguments) {
+        ArgumentEncoding.exitIfDamaged(arguments);
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // suppress the client logs
         System.exit(commandLine().execute(arguments));
     }
 
-    static CommandLine commandLine() {
-        return new CommandLine(new SoakCommand()).setCaseInsensitiveEnumValuesAllowed(true);
+    /** Returns the parser of this command and its subcommands. */
+    public static CommandLine commandLine() {
+        return ParserSettings.apply(new CommandLine(new SoakCommand()));
     }
 
     @Override
@@ -137,7 +141,7 @@ public final class SoakCommand implements Callable<Integer> {
         require(servers >= 1 && servers <= 9, "--servers must be from 1 to 9");
         require(processes >= 2 && processes <= candidates, "--processes must be 2 or more, and at most --candidates");
         require(candidates <= 10_000, "--candidates must be at most 10000");
-        require(tickMillis >= 1 && timeoutMillis >= 2 * tickMillis, "--session-timeout must be two ticks or more");
+        require(tickMillis >= 1 && timeoutMillis >= 2L * tickMillis, "--session-timeout must be two ticks or more");
         require(
                 Installation.offers(flavor),
                 "Cannot start " + flavor.label() + " servers: run this command in a built checkout of Matriarch");
@@ -150,7 +154,7 @@ public final class SoakCommand implements Callable<Integer> {
         out.printf(
                 "seed %d, %s: %d candidates in %d processes on %d servers of %s, tick %d ms, session timeout %d ms; files in %s%n",
                 settings.seed(),
-                duration.toString().substring(2).toLowerCase(Locale.ROOT),
+                TimeSpan.format(durationMillis),
                 candidates,
                 processes,
                 servers,
@@ -174,7 +178,7 @@ public final class SoakCommand implements Callable<Integer> {
         Path chosen = directory == null ? Files.createTempDirectory("matriarch-soak-") : directory;
         Files.createDirectories(chosen);
         return new SoakSettings(
-                duration,
+                Duration.ofMillis(durationMillis),
                 seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed,
                 kinds == null ? EnumSet.allOf(FaultKind.class) : kinds,
                 flavor,
@@ -190,17 +194,6 @@ public final class SoakCommand implements Callable<Integer> {
     private void require(boolean condition, String message) {
         if (!condition) {
             throw new ParameterException(spec.commandLine(), message);
-        }
-    }
-
-    /** Parses a duration such as {@code 90s}, {@code 10m} or {@code 2h}. */
-    static final class Span implements ITypeConverter<Duration> {
-        @Override
-        public Duration convert(String text) {
-            if (!text.matches("[0-9]{1,6}[smhSMH]")) {
-                throw new TypeConversionException("'" + text + "' is not a duration; use a form like 90s, 10m or 2h");
-            }
-            return Duration.parse("PT" + text);
         }
     }
 }

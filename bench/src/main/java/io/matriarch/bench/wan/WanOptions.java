@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.cli.option.TimeSpan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,24 +20,29 @@ public final class WanOptions {
 
     @Option(
             names = "--rtt",
-            paramLabel = "MS",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrFractionalMillis.class,
             split = ",",
             description = "Emulate a network with these round-trip times between sites, such as 1,30, and also measure"
                     + " etcd. Requires Linux and a C compiler. The default is one round of the workloads write-leader,"
                     + " write-follower, write-pipelined, read-leader, read-follower, failover and site-loss."
-                    + " --only stability counts elections during --duration.")
+                    + " --only stability counts elections during --duration." + " A bare number is in milliseconds.")
     private List<Double> rttMillis = new ArrayList<>();
 
     @Option(
             names = "--jitter",
-            paramLabel = "MS",
-            description = "With --rtt: vary each round trip by up to this much in either direction (default 0).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrFractionalMillis.class,
+            description = "With --rtt: vary each round trip by up to this much in either direction (default 0)."
+                    + " A bare number is in milliseconds.")
     private double jitterMillis;
 
     @Option(
             names = "--fsync",
-            paramLabel = "MS",
-            description = "With --rtt: replace each fsync by a wait of this length (default: use the real disk).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrFractionalMillis.class,
+            description = "With --rtt: replace each fsync by a wait of this length (default: use the real disk)."
+                    + " A bare number is in milliseconds.")
     private double fsyncMillis;
 
     @Option(
@@ -47,8 +53,10 @@ public final class WanOptions {
 
     @Option(
             names = "--last-site-rtt",
-            paramLabel = "MS",
-            description = "With --rtt: round-trip time between the last site and the others (default: --rtt).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrFractionalMillis.class,
+            description = "With --rtt: round-trip time between the last site and the others (default: --rtt)."
+                    + " A bare number is in milliseconds.")
     private @Nullable Double lastSiteRttMillis;
 
     /** Creates the options; picocli sets them. */

@@ -17,8 +17,8 @@ class WanOptionsTest {
     @CsvSource({
         "--fsync 2, requires --rtt",
         "--rtt 0, 0.0 for --rtt",
-        "--rtt NaN, NaN for --rtt",
-        "--rtt 30 --fsync -1, -1.0 for --fsync",
+        "--rtt NaN, is not a duration",
+        "--rtt 30 --fsync 1s, 1000.0 for --fsync",
         "--rtt 1 --jitter 2, 2.0 for --jitter",
         "--rtt 30 --sites 2-2-1, such as 2+2+1",
         "--rtt 30 --sites 3+2, a majority must survive",

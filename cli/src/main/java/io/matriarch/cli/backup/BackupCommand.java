@@ -103,7 +103,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--retain",
-            paramLabel = "DURATION",
+            paramLabel = "TIME",
             defaultValue = "7d",
             converter = TimeSpan.class,
             description =
@@ -112,7 +112,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--snapshot-every",
-            paramLabel = "DURATION",
+            paramLabel = "TIME",
             defaultValue = "6h",
             converter = TimeSpan.class,
             description = "The time between snapshots (default: ${DEFAULT-VALUE}).")
@@ -132,7 +132,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--max-age",
-            paramLabel = "DURATION",
+            paramLabel = "TIME",
             converter = TimeSpan.class,
             description = "The age at which the alert fires (default: 5m with --follow, otherwise 25h).")
     private @Nullable Long maxAgeMillis;

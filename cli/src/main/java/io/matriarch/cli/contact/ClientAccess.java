@@ -3,9 +3,14 @@ package io.matriarch.cli.contact;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.candidate.internal.FipsMode;
+import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ClientX509Util;
+import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +38,26 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
     /** Returns whether connections use TLS. */
     public boolean isSecure() {
         return TlsSocket.isWanted(settings);
+    }
+
+    /** Returns the TLS context for an admin port. Without a key store or trust store in the settings, it is the JVM's default. */
+    public SSLContext httpsContext() throws IOException {
+        try (ClientX509Util stores = new ClientX509Util()) {
+            boolean hasStores = settings.getProperty(stores.getSslKeystoreLocationProperty()) != null
+                    || settings.getProperty(stores.getSslTruststoreLocationProperty()) != null
+                    || settings.getProperty(stores.getSslContextSupplierClassProperty()) != null;
+            return hasStores ? stores.createSSLContext(settings) : SSLContext.getDefault();
+        } catch (X509Exception.SSLContextException | NoSuchAlgorithmException e) {
+            throw new IOException("invalid TLS settings in --client-configuration: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the credentials for an admin port, which accepts one identity per request; null if there are none. Prefers digest. */
+    public @Nullable Credentials adminCredentials() {
+        return credentials.stream()
+                .filter(one -> one.scheme().equals("digest"))
+                .findFirst()
+                .orElse(credentials.isEmpty() ? null : credentials.get(0));
     }
 
     /** Authenticates {@code client} on its current connection and all later ones. */

@@ -64,6 +64,17 @@ public final class ClientOption {
         return new ClientAccess(settings(), List.copyOf(credentials));
     }
 
+    /** Returns the options as arguments for another command. They contain no secret if {@link #access()} accepts them. */
+    public List<String> arguments() {
+        List<String> arguments = new ArrayList<>();
+        sources.forEach(source -> arguments.addAll(List.of("--auth", source)));
+        if (file != null) {
+            arguments.addAll(
+                    List.of("--client-configuration", file.toAbsolutePath().toString()));
+        }
+        return arguments;
+    }
+
     private ZKClientConfig settings() {
         ZKClientConfig settings = new ZKClientConfig();
         Path named = file;

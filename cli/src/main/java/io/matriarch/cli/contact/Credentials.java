@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
@@ -59,11 +60,15 @@ public record Credentials(String scheme, Bytes secret) {
     /**
      * Returns the content of the environment variable or file named {@code source}; null if neither exists.
      *
-     * @throws IllegalArgumentException if the file cannot be read
+     * @throws IllegalArgumentException if the file cannot be read, or the variable cannot be decoded
      */
     public static @Nullable String secretIn(String source, Map<String, String> environment) {
         String variable = environment.get(source);
         if (variable != null) {
+            if (variable.indexOf(ArgumentEncoding.REPLACEMENT) >= 0) {
+                throw new IllegalArgumentException("the variable " + source
+                        + " has bytes that are invalid in this locale: store the secret in a UTF-8 file");
+            }
             return variable;
         }
         try {

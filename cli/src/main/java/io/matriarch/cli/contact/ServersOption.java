@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.cli.option.TimeSpan;
 import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,29 +10,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The {@code --servers} and {@code --timeout} options. */
+/** The {@link ConnectionOptions} and {@code --timeout}, for commands that query each server of an ensemble. */
 public class ServersOption {
     private static final int DEFAULT_TIMEOUT_SECONDS = 5;
-    private static final int MAX_TIMEOUT_SECONDS = 600;
+    private static final int MAX_TIMEOUT_MILLIS = 600_000;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(
-            names = "--servers",
-            paramLabel = "HOST:PORT",
-            split = ",",
-            description = "Client addresses of the servers. Other members are discovered where possible.")
-    private List<String> servers = List.of();
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions("Other members are discovered where possible.");
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "Timeout for each connection and each response (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds;
-
-    @Mixin
-    private ClientOption client = new ClientOption();
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
+            description = "Timeout for each connection and each response (default: ${DEFAULT-VALUE}ms)."
+                    + " A bare number is in seconds.")
+    private long timeoutMillis;
 
     /** Called by picocli, which sets the options. */
     public ServersOption() {
@@ -40,12 +36,12 @@ public class ServersOption {
 
     /** Uses a different default for {@code --timeout}. */
     public ServersOption(int defaultTimeoutSeconds) {
-        timeoutSeconds = defaultTimeoutSeconds;
+        timeoutMillis = defaultTimeoutSeconds * 1000L;
     }
 
     /** Returns whether {@code --servers} was specified. */
     public final boolean isGiven() {
-        return !servers.isEmpty();
+        return connection.hasServers();
     }
 
     /**
@@ -54,11 +50,7 @@ public class ServersOption {
      * @throws ParameterException if an address is invalid
      */
     public final List<Address> named() {
-        try {
-            return servers.stream().map(Address::parse).toList();
-        } catch (IllegalArgumentException e) {
-            throw wrong("--servers: " + e.getMessage());
-        }
+        return connection.addresses();
     }
 
     /** Creates a usage error with the message {@code what}. */
@@ -73,11 +65,12 @@ public class ServersOption {
      * @throws ParameterException if the timeout or a client option is invalid
      */
     public final Network network(@Nullable InetAddress bindAddress) {
-        if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
-            throw wrong("--timeout must be between 1 and " + MAX_TIMEOUT_SECONDS + " seconds, not " + timeoutSeconds);
+        if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+            throw wrong("--timeout must be between 1ms and " + TimeSpan.format(MAX_TIMEOUT_MILLIS) + ", not "
+                    + TimeSpan.format(timeoutMillis));
         }
         try {
-            return new Network(bindAddress, timeoutSeconds * 1000, access(client));
+            return new Network(bindAddress, (int) timeoutMillis, access(connection.client()));
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

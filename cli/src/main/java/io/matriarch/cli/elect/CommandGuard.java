@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
+import io.matriarch.cli.option.CallerLocale;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,8 +69,9 @@ final class CommandGuard implements Witness {
         String program = script(Witness.class, "last-will.sh") + script(CommandGuard.class, "command-guard.sh");
         line.addAll(List.of(chosen.toString(), "-c", program, "command-guard"));
         try {
-            ProcessBuilder builder =
-                    new ProcessBuilder(line).directory(new File("/")).redirectError(ProcessBuilder.Redirect.INHERIT);
+            ProcessBuilder builder = CallerLocale.restore(new ProcessBuilder(line))
+                    .directory(new File("/"))
+                    .redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment().remove("BASH_ENV"); // bash would execute that file
             Process started = builder.start();
             shell = started;

@@ -1,6 +1,7 @@
 package io.matriarch.cli.elect;
 
 import io.matriarch.candidate.Leadership;
+import io.matriarch.cli.option.CallerLocale;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,8 @@ final class CommandProcess {
     }
 
     private void run(List<String> command, Leadership leadership) {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder =
+                CallerLocale.restore(new ProcessBuilder(command)).inheritIO();
         builder.environment().put("MATRIARCH_TERM", Long.toString(leadership.term()));
         builder.environment().put("MATRIARCH_FENCING_TOKEN", Long.toString(leadership.fencingToken()));
         builder.environment().merge(RUN, mark, (outer, own) -> outer + " " + own);

@@ -6,7 +6,7 @@ import io.matriarch.candidate.ElectionFollower;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Layout;
 import io.matriarch.cli.contact.ClientAccess;
-import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
@@ -67,11 +67,9 @@ public final class ElectCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--servers",
-            paramLabel = "HOSTS",
-            description = "Servers as HOST:PORT,HOST:PORT. Default: start an embedded server.")
-    private @Nullable String servers;
+    @Mixin
+    private ConnectionOptions connection =
+            new ConnectionOptions("A /CHROOT may follow. Default: start an embedded server.");
 
     @Option(
             names = "--path",
@@ -167,9 +165,6 @@ public final class ElectCommand implements Callable<Integer> {
                     "Rejoin the election after the servers have lost their data, although fencing tokens then start again."
                             + " Default: report the loss and stay out.")
     private boolean mayRejoin;
-
-    @Mixin
-    private ClientOption client;
 
     @Option(names = "--quiet", description = "Print only errors.")
     private boolean isQuiet;
@@ -275,7 +270,7 @@ public final class ElectCommand implements Callable<Integer> {
             thread.setDaemon(true);
             return thread;
         });
-        ClientAccess access = client.access();
+        ClientAccess access = connection.client().access();
         ElectionSession session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
                 .rejoinAfterDataLoss(mayRejoin)
@@ -335,7 +330,7 @@ public final class ElectCommand implements Callable<Integer> {
     }
 
     private String connectString() {
-        String named = servers;
+        String named = connection.connectString();
         if (named != null) {
             say("joining the election at " + path + " on " + named);
             return named;

@@ -4,7 +4,7 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.GroupWatch;
 import io.matriarch.candidate.Member;
 import io.matriarch.cli.contact.ClientAccess;
-import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +42,8 @@ import picocli.CommandLine.Spec;
             "  matriarch leader --servers zk1:2181 --path /billing --watch --json",
         })
 public final class LeaderCommand implements Callable<Integer> {
+    private static final String DEFAULT_SERVERS = "127.0.0.1:2181";
+
     /** The minimum session timeout of this command. */
     private static final long SHORTEST_MILLIS = 100;
 
@@ -50,12 +52,9 @@ public final class LeaderCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--servers",
-            paramLabel = "HOSTS",
-            defaultValue = "127.0.0.1:2181",
-            description = "Servers as HOST:PORT,HOST:PORT. Default: 127.0.0.1:2181.")
-    private String servers;
+    @Mixin
+    private ConnectionOptions connection =
+            new ConnectionOptions("A /CHROOT may follow. Default: " + DEFAULT_SERVERS + ".");
 
     @Option(
             names = "--path",
@@ -77,9 +76,6 @@ public final class LeaderCommand implements Callable<Integer> {
             converter = TimeSpan.class,
             description = "How long to wait for a server. Default: 10s.")
     private long timeoutMillis;
-
-    @Mixin
-    private ClientOption client;
 
     private volatile boolean hasComplained;
 
@@ -114,12 +110,12 @@ public final class LeaderCommand implements Callable<Integer> {
     private ElectionSession session(BlockingQueue<Line> lines) {
         ClientAccess access;
         try {
-            access = client.access();
+            access = connection.client().access();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
         try {
-            return access.apply(ElectionSession.builder(servers))
+            return access.apply(ElectionSession.builder(connection.connectStringOr(DEFAULT_SERVERS)))
                     .sessionTimeout(
                             Duration.ofMillis(Math.max(SHORTEST_MILLIS, Math.min(timeoutMillis, LONGEST_MILLIS))))
                     .onWarning(this::complain)
@@ -141,7 +137,8 @@ public final class LeaderCommand implements Callable<Integer> {
             if (line != null) {
                 complain(String.valueOf(line.denial()));
             } else if (!hasComplained) {
-                complain("no server of " + servers + " responded within " + timeoutMillis + " ms");
+                complain("no server of " + connection.connectStringOr(DEFAULT_SERVERS) + " responded within "
+                        + timeoutMillis + " ms");
             }
             return ExitCode.USAGE;
         }

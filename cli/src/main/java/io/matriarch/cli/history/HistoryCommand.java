@@ -4,7 +4,8 @@ import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.ArchiveException;
 import io.matriarch.cli.archive.ConfigArgument;
 import io.matriarch.cli.archive.Moment;
-import io.matriarch.cli.contact.Credentials;
+import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.config.ToolConfig;
@@ -21,10 +22,12 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -104,22 +107,21 @@ public final class HistoryCommand implements Callable<Integer> {
             split = ",",
             description =
                     "The data directories or admin ports of other servers. Only the server that a client connected to"
-                            + " knows its address and users.")
+                            + " knows its address and users. Admin ports need an administrator's --auth, and HTTPS uses"
+                            + " the stores of --client-configuration.")
     private List<String> clientSources = List.of();
 
+    /** Keeps the abbreviations of --clients-from that --client-configuration would make ambiguous. */
     @Option(
-            names = "--auth",
-            paramLabel = "SCHEME:SOURCE",
-            description =
-                    "An administrator's credentials for the admin ports, from a file or an environment variable, such as digest:/run/zk-auth.")
-    private @Nullable String auth;
+            names = {"--c", "--cl", "--cli", "--clie", "--clien", "--client"},
+            paramLabel = "DIR|URL",
+            split = ",",
+            hidden = true)
+    private List<String> abbreviatedClientSources = List.of();
 
-    @Option(
-            names = "--servers",
-            paramLabel = "HOSTS",
-            description =
-                    "The connect string for the printed restore command (default: from the stored configuration).")
-    private @Nullable String servers;
+    @Mixin
+    private ConnectionOptions connection =
+            new ConnectionOptions("Used for the printed restore command. Default: from the stored configuration.");
 
     @Override
     public Integer call() throws InterruptedException {
@@ -185,15 +187,19 @@ public final class HistoryCommand implements Callable<Integer> {
 
     /** Prints the restore commands. They are valid even if damage ended the scan early. */
     private void conclude(HistoryScan scan, SessionClients clients, HistoryPrinter printer) {
+        String servers = connection.connectString();
         RestoreSuggestion restore = new RestoreSuggestion(
-                source, logDir, servers != null ? servers : RestoreSuggestion.serversIn(scan.configuration()));
+                source,
+                logDir,
+                servers != null ? servers : RestoreSuggestion.serversIn(scan.configuration()),
+                connection.client().arguments());
         List<Deletion> deletions = scan.deletions();
         deletions.forEach(
                 deletion -> printer.deletion(deletion, clients.of(deletion.first()), restore.command(deletion)));
         if (!deletions.isEmpty() && restore.servers() == null) {
             note("replace " + RestoreSuggestion.PLACEHOLDER + " with the connect string, or pass it with --servers.");
         }
-        if (scan.unknownClients() > 0 && clientSources.isEmpty()) {
+        if (scan.unknownClients() > 0 && clientSources().isEmpty()) {
             note("the client is unknown for " + scan.unknownClients() + " of " + scan.changes()
                     + " changes. If it connected to another Matriarch server, add that server with --clients-from.");
         }
@@ -202,12 +208,12 @@ public final class HistoryCommand implements Callable<Integer> {
     /** Merges the session records. One that cannot be read gives a warning, because the history is useful without it. */
     private SessionClients clients() throws InterruptedException {
         SessionClients clients = new SessionClients();
-        Credentials credentials = credentials();
+        ClientAccess access = access();
         read(clients, dataDir(source));
-        for (String other : clientSources) {
+        for (String other : clientSources()) {
             if (other.matches("(?i)https?://.*")) {
                 try {
-                    clients.fetch(uri(other), credentials);
+                    clients.fetch(uri(other), access);
                 } catch (IOException e) {
                     note("cannot read the session record of " + other + ": "
                             + (e instanceof ConnectException
@@ -261,11 +267,16 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private @Nullable Credentials credentials() {
+    private List<String> clientSources() {
+        return Stream.concat(clientSources.stream(), abbreviatedClientSources.stream())
+                .toList();
+    }
+
+    private ClientAccess access() {
         try {
-            return auth == null ? null : Credentials.parse(auth, System.getenv());
+            return connection.client().access();
         } catch (IllegalArgumentException e) {
-            throw usage("--auth: " + e.getMessage());
+            throw usage(String.valueOf(e.getMessage()));
         }
     }
 

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Builds the {@code matriarch restore} command for a deletion, quoted for a POSIX shell.
  *
  * @param servers the connect string; null if it is unknown
+ * @param accessArguments the options for TLS and credentials
  */
 record RestoreSuggestion(
-        Path source, @Nullable Path logDir, @Nullable String servers) {
+        Path source, @Nullable Path logDir, @Nullable String servers, List<String> accessArguments) {
     /** Takes the place of an unknown connect string. */
     static final String PLACEHOLDER = "HOST:PORT";
 
@@ -28,6 +29,7 @@ record RestoreSuggestion(
         }
         words.addAll(List.of("--before", deletion.first().zxid().toString(), "--path", deletion.path()));
         words.addAll(List.of("--servers", servers == null ? PLACEHOLDER : servers));
+        words.addAll(accessArguments);
         return words.stream().map(RestoreSuggestion::quoted).collect(Collectors.joining(" "));
     }
 

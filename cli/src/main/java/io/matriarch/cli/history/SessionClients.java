@@ -3,6 +3,7 @@ package io.matriarch.cli.history;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.Credentials;
 import io.matriarch.server.internal.sessionrecord.SessionClient;
 import io.matriarch.server.internal.sessionrecord.SessionRecordFiles;
@@ -61,11 +62,13 @@ final class SessionClients {
      *
      * @param admin the admin port's URL, with a path only if {@code admin.commandURL} is not the default
      */
-    void fetch(URI admin, @Nullable Credentials credentials) throws IOException, InterruptedException {
+    void fetch(URI admin, ClientAccess access) throws IOException, InterruptedException {
         String path = admin.getRawPath().replaceFirst("/$", "").replaceFirst(COMMAND + "$", "");
+        Credentials credentials = access.adminCredentials();
         HttpClient http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(TIMEOUT)
+                .sslContext(access.httpsContext())
                 .build();
         for (long from = 0; ; ) {
             URI uri = admin.resolve(

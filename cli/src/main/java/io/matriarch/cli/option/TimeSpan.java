@@ -1,31 +1,108 @@
 package io.matriarch.cli.option;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a command-line duration: an integer with a unit, such as {@code 500ms}, {@code 90s}, {@code 30m}, {@code 2h} or {@code 7d}. */
+/**
+ * Parses a command-line duration, such as {@code 500ms}, {@code 1.5s}, {@code 30m}, {@code 2h} or {@code 7d}, into milliseconds. A value that
+ * does not fit is rejected, never rounded.
+ *
+ * <p>This converter requires a unit. The nested ones are for options whose users already rely on the meaning of a bare number.
+ */
 public final class TimeSpan implements ITypeConverter<Long> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,7})(ms|[smhd])");
+    private static final Pattern FORM = Pattern.compile("\\+?([0-9]+\\.?[0-9]*|\\.[0-9]+)(ms|[smhd])?");
 
-    /** Returns the duration in milliseconds. */
+    /** Leaves room to add a duration to a timestamp. */
+    private static final long MAX_MILLIS = 9_999_999 * Unit.D.millis;
+
+    private enum Unit {
+        D(86_400_000),
+        H(3_600_000),
+        M(60_000),
+        S(1000),
+        MS(1);
+
+        final long millis;
+
+        Unit(long millis) {
+            this.millis = millis;
+        }
+    }
+
     @Override
     public Long convert(String text) {
+        return wholeMillis(text, null, MAX_MILLIS);
+    }
+
+    /** Also accepts a bare number of seconds. The result is in milliseconds. */
+    public static final class OrSeconds implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return wholeMillis(text, Unit.S, MAX_MILLIS);
+        }
+    }
+
+    /** Also accepts a bare number of milliseconds. */
+    public static final class OrMillis implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return wholeMillis(text, Unit.MS, MAX_MILLIS);
+        }
+    }
+
+    /** Like {@link OrMillis}, for a value that must fit an int, such as a session timeout. */
+    public static final class OrIntMillis implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return (int) wholeMillis(text, Unit.MS, Integer.MAX_VALUE);
+        }
+    }
+
+    /** Like {@link OrMillis}, for a value that may have a fraction of a millisecond. */
+    public static final class OrFractionalMillis implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            return millis(text, Unit.MS, MAX_MILLIS).doubleValue();
+        }
+    }
+
+    /** Formats a duration in the largest unit that represents it exactly. */
+    public static String format(long millis) {
+        for (Unit unit : Unit.values()) {
+            if (millis != 0 && millis % unit.millis == 0) {
+                return millis / unit.millis + unit.name().toLowerCase(Locale.ROOT);
+            }
+        }
+        return "0s";
+    }
+
+    private static long wholeMillis(String text, @Nullable Unit bareUnit, long maxMillis) {
+        BigDecimal millis = millis(text, bareUnit, maxMillis);
+        if (millis.stripTrailingZeros().scale() > 0) {
+            throw new TypeConversionException("'" + text + "' is too precise: expected a whole number of milliseconds");
+        }
+        return millis.longValueExact();
+    }
+
+    private static BigDecimal millis(String text, @Nullable Unit bareUnit, long maxMillis) {
         Matcher form = FORM.matcher(text.toLowerCase(Locale.ROOT));
-        if (!form.matches()) {
+        Unit unit = null;
+        if (form.matches()) {
+            unit = form.group(2) == null ? bareUnit : Unit.valueOf(form.group(2).toUpperCase(Locale.ROOT));
+        }
+        if (unit == null) {
             throw new TypeConversionException("'" + text + "' is not a duration: expected a number with a unit, such"
                     + " as 500ms, 90s, 30m, 2h or 7d");
         }
-        long millis =
-                switch (form.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1000;
-                    case "m" -> 60_000;
-                    case "h" -> 3_600_000;
-                    default -> 86_400_000;
-                };
-        return Long.parseLong(form.group(1)) * millis;
+        BigDecimal millis = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(unit.millis));
+        if (millis.compareTo(BigDecimal.valueOf(maxMillis)) > 0) {
+            throw new TypeConversionException("'" + text + "' is too long: expected at most " + format(maxMillis));
+        }
+        return millis;
     }
 }

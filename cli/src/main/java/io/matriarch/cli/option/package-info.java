@@ -1,4 +1,8 @@
-/** Converters for option values that several commands share. May use: no other Matriarch package. */
+/**
+ * The command-line conventions that all commands share: durations, parser settings and the locale.
+ *
+ * <p>May use: picocli only, because the bench module uses this package without the other dependencies of cli.
+ */
 @NullMarked
 package io.matriarch.cli.option;
 

@@ -3,6 +3,7 @@ package io.matriarch.cli.restore;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ final class LiveEnsemble implements AutoCloseable {
     private RestoreException noSession() {
         String wait = new LeaseWaitProbe(network, servers).find();
         return new RestoreException(
-                "No session with " + this + " after " + network.timeoutMillis() / 1000 + " s"
+                "No session with " + this + " after " + TimeSpan.format(network.timeoutMillis())
                         + (wait != null
                                 ? ": " + wait + "."
                                 : ". Check --servers, the TLS settings, and that the servers have a quorum (matriarch ensemble status)."));

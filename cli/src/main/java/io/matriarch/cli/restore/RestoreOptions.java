@@ -2,8 +2,9 @@ package io.matriarch.cli.restore;
 
 import io.matriarch.cli.archive.Moment;
 import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.option.TimeSpan;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Spec;
 
 /** The options of {@code matriarch restore}, and the rules for combining them. */
 final class RestoreOptions {
-    private static final int MAX_TIMEOUT_SECONDS = 3_600;
+    private static final int MAX_TIMEOUT_MILLIS = 3_600_000;
     private static final List<String> RESTORE_ONLY =
             List.of("--from", "--log-dir", "--at", "--before", "--path", "--data-dir", "--epoch", "--no-wait");
 
@@ -52,11 +53,8 @@ final class RestoreOptions {
             description = "Instead of --at: the first zxid or time to exclude.")
     private @Nullable Moment before;
 
-    @Option(
-            names = "--servers",
-            paramLabel = "HOSTS",
-            description = "The ensemble to restore into: host:port[,host:port...][/chroot].")
-    private @Nullable String servers;
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions("The ensemble to restore into. A /CHROOT may follow.");
 
     @Option(
             names = "--path",
@@ -124,12 +122,11 @@ final class RestoreOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "How long to wait for a connection or a leader (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds = 30;
-
-    @Mixin
-    private ClientOption client;
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
+            description =
+                    "How long to wait for a connection or a leader (default: 30s)." + " A bare number is in seconds.")
+    private long timeoutMillis = 30_000;
 
     @Option(names = "--verbose", description = "List every znode, not only the first 20 of each kind.")
     boolean isVerbose;
@@ -141,14 +138,14 @@ final class RestoreOptions {
     void validate() {
         ParseResult given = spec.commandLine().getParseResult();
         if (endsWait) {
-            require(servers != null, "--end-wait needs --servers");
+            require(connection.hasServers(), "--end-wait needs --servers");
             RESTORE_ONLY.forEach(option ->
                     require(!given.hasMatchedOption(option), option + " does not apply to --end-wait; remove it"));
         } else {
             require(given.hasMatchedOption("--from"), "Missing required option: '--from=DIR'");
             require((at == null) != (before == null), "give either --at or --before");
         }
-        require((servers == null) != (dataDir == null), "give either --servers or --data-dir");
+        require(connection.hasServers() == (dataDir == null), "give either --servers or --data-dir");
         require(path == null || dataDir == null, "--path needs --servers; --data-dir restores the whole database");
         require(
                 path != null || (to == null && !overwrites && !deletesExtra),
@@ -159,8 +156,9 @@ final class RestoreOptions {
                 adminUrls.isEmpty() || (path == null && dataDir == null),
                 "--admin applies only to --servers without --path");
         require(
-                timeoutSeconds >= 1 && timeoutSeconds <= MAX_TIMEOUT_SECONDS,
-                "--timeout must be between 1 and " + MAX_TIMEOUT_SECONDS + " seconds, not " + timeoutSeconds);
+                timeoutMillis >= 1 && timeoutMillis <= MAX_TIMEOUT_MILLIS,
+                "--timeout must be between 1ms and " + TimeSpan.format(MAX_TIMEOUT_MILLIS) + ", not "
+                        + TimeSpan.format(timeoutMillis));
         for (URI url : adminUrls) {
             require(
                     String.valueOf(url.getScheme()).matches("https?")
@@ -169,7 +167,7 @@ final class RestoreOptions {
                             && url.getQuery() == null,
                     "--admin needs URLs such as http://zk1:8080, without credentials");
         }
-        if (servers != null) {
+        if (connection.hasServers()) {
             require(
                     path != null || connectString().getChrootPath() == null,
                     "--servers has a chroot, but without --path the whole database is restored; add --path /");
@@ -231,13 +229,16 @@ final class RestoreOptions {
                     .map(address -> new Address(address.getHostString(), address.getPort()))
                     .toList();
             require(!addresses.isEmpty(), "--servers names no server");
-            return new LiveEnsemble(addresses, new Network(null, timeoutSeconds * 1000, client.access()));
+            return new LiveEnsemble(
+                    addresses,
+                    new Network(null, (int) timeoutMillis, connection.client().access()));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
     }
 
     private ConnectStringParser connectString() {
+        String servers = connection.connectString();
         try {
             return new ConnectStringParser(Objects.requireNonNull(servers));
         } catch (IllegalArgumentException e) {

@@ -1,7 +1,8 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.contact.ClientAccess;
-import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.AnsiStyle;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -41,40 +42,37 @@ import picocli.CommandLine.Spec;
         })
 public final class ShellCommand implements Callable<Integer> {
     private static final int DEFAULT_WAIT_MILLIS = 10_000;
+    private static final String DEFAULT_SERVERS = "localhost:2181";
 
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = {"--servers", "-server"},
-            paramLabel = "HOSTS",
-            defaultValue = "localhost:2181",
-            description = "Connect string: host:port[,host:port...][/chroot] (default: localhost:2181).")
-    private String servers = "";
+    @Mixin
+    private ConnectionOptions connection =
+            new ConnectionOptions("A /CHROOT may follow. Default: " + DEFAULT_SERVERS + ".", "-server");
 
     @Option(
             names = {"--timeout", "-timeout"},
-            paramLabel = "MILLIS",
-            defaultValue = "30000",
-            description = "Session timeout (default: 30000).")
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
+            defaultValue = "30s",
+            description = "Session timeout (default: 30s)." + " A bare number is in milliseconds.")
     private int timeoutMillis;
 
     @Option(
             names = {"--wait", "-waitforconnection"},
-            paramLabel = "MILLIS",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrIntMillis.class,
             arity = "0..1",
             fallbackValue = "60000",
             preprocessor = OptionalMillis.class,
-            description =
-                    "How long to wait for a connection (default: 10000, or about 1000 if no server" + " is listening).")
+            description = "How long to wait for a connection (default: 10s, or about 1s if no server"
+                    + " is listening)." + " A bare number is in milliseconds.")
     private @Nullable Integer waitMillis;
 
     @Option(
             names = {"--read-only", "-r"},
             description = "Allow connecting to a read-only server that has no quorum.")
     private boolean isReadOnly;
-
-    @Mixin
-    private ClientOption client;
 
     @Option(names = "--plain", description = "Disable colors. Colors are used only in a terminal.")
     private boolean isPlain;
@@ -110,7 +108,7 @@ public final class ShellCommand implements Callable<Integer> {
         boolean hasColour = !isPlain && AnsiStyle.isWanted();
         Screen.Style style = isJson ? Screen.Style.JSON : hasColour ? Screen.Style.COLOURED : Screen.Style.PLAIN;
         Screen screen = new Screen(out, spec.commandLine().getErr(), style, AnsiStyle.isTerminal());
-        try (Session session = new Session(screen, terms(), servers)) {
+        try (Session session = new Session(screen, terms(), servers())) {
             Shell shell =
                     new Shell(session, screen, spec.root().versionProvider().getVersion()[0]);
             return run(shell, screen);
@@ -127,7 +125,7 @@ public final class ShellCommand implements Callable<Integer> {
         }
         boolean isInteractive = command.isEmpty() && !isJson && System.console() != null;
         try {
-            shell.session().connect(servers);
+            shell.session().connect(servers());
         } catch (ShellException e) {
             screen.failed(e.kind(), e.text());
             if (!isInteractive) {
@@ -142,6 +140,10 @@ public final class ShellCommand implements Callable<Integer> {
         }
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         return new Script(shell, isKeepingGoing).run(lines);
+    }
+
+    private String servers() {
+        return connection.connectStringOr(DEFAULT_SERVERS);
     }
 
     private static boolean isOffline(String name) {
@@ -161,7 +163,7 @@ public final class ShellCommand implements Callable<Integer> {
 
     private ClientAccess access() throws ShellException {
         try {
-            return client.access();
+            return connection.client().access();
         } catch (IllegalArgumentException e) {
             throw ShellException.usage(String.valueOf(e.getMessage()));
         }
@@ -169,7 +171,7 @@ public final class ShellCommand implements Callable<Integer> {
 
     private void requirePositive(String option, int millis) {
         if (millis < 1) {
-            throw new ParameterException(spec.commandLine(), option + " must be at least 1, not " + millis);
+            throw new ParameterException(spec.commandLine(), option + " must be at least 1ms, not " + millis);
         }
     }
 }

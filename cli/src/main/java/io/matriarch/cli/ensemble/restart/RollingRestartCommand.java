@@ -7,10 +7,13 @@ import io.matriarch.cli.ensemble.discovery.EnsembleAddressOptions;
 import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.ensemble.discovery.EnsembleReport;
 import io.matriarch.cli.ensemble.discovery.ServerReport;
+import io.matriarch.cli.option.CallerLocale;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -59,16 +62,18 @@ public final class RollingRestartCommand implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            paramLabel = "SECONDS",
-            defaultValue = "120",
-            description = "How long to wait for each server to become safe to stop, and to rejoin. Default: 120.")
-    private int waitSeconds;
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
+            defaultValue = "2m",
+            description = "How long to wait for each server to become safe to stop, and to rejoin. Default: 2m."
+                    + " A bare number is in seconds.")
+    private long waitMillis;
 
     @Override
     public Integer call() {
-        if (waitSeconds < 1 || waitSeconds > 86_400) {
+        if (waitMillis < 1 || waitMillis > TimeUnit.DAYS.toMillis(1)) {
             throw new ParameterException(
-                    spec.commandLine(), "Invalid --wait " + waitSeconds + ": expected 1 to" + " 86400.");
+                    spec.commandLine(), "Invalid --wait " + TimeSpan.format(waitMillis) + ": expected 1ms to 1d.");
         }
         PrintWriter out = spec.commandLine().getOut();
         try {
@@ -134,7 +139,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
 
         @Override
         public int restart(ServerReport server) throws IOException, InterruptedException {
-            return new ProcessBuilder("sh", "-c", commandFor(template, server))
+            return CallerLocale.restore(new ProcessBuilder("sh", "-c", commandFor(template, server)))
                     .inheritIO()
                     .start()
                     .waitFor();
@@ -153,7 +158,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         @Override
         public boolean await(int attempt) throws InterruptedException {
             Thread.sleep(LOOK_AGAIN_MILLIS);
-            return (long) attempt * LOOK_AGAIN_MILLIS < waitSeconds * 1000L;
+            return (long) attempt * LOOK_AGAIN_MILLIS < waitMillis;
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the comparisons of one {@code verify} run and combines their results. */
@@ -41,11 +42,11 @@ final class Verification {
     }
 
     /**
-     * Applies the leader's transactions for at least {@code seconds}, and until one transaction has shown whether the leader sends digests.
+     * Applies the leader's transactions for at least {@code millis}, and until one transaction has shown whether the leader sends digests.
      * Opens and closes a session first, so that an idle ensemble also produces a transaction.
      */
-    void followLeader(int seconds) throws CannotVerifyException, InterruptedException {
-        long endNanos = System.nanoTime() + seconds * 1_000_000_000L;
+    void followLeader(long millis) throws CannotVerifyException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         openAndCloseSession();
         long timeoutNanos = clientAddresses.isEmpty() ? endNanos : observer.deadlineNanos();
         ShadowTree shadow = observer.shadow();

@@ -9,6 +9,7 @@ import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
 import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
 import io.matriarch.cli.ensemble.observer.QuorumConnector;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Progress;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -83,11 +84,12 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Option(
             names = "--for",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
             defaultValue = "0",
             description = "Follow the leader for this long before reporting. Default: until one digest has been"
-                    + " compared.")
-    private int followSeconds;
+                    + " compared." + " A bare number is in seconds.")
+    private long followMillis;
 
     @Option(
             names = "--bind",
@@ -128,10 +130,6 @@ public final class VerifyCommand implements Callable<Integer> {
         if (isFull && isLeaderOnly) {
             throw new ParameterException(spec.commandLine(), "--full and --leader-only cannot be combined.");
         }
-        if (followSeconds < 0) {
-            throw new ParameterException(
-                    spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or" + " more.");
-        }
     }
 
     private int verify(Network network, VerifyReport report, Progress progress)
@@ -154,7 +152,7 @@ public final class VerifyCommand implements Callable<Integer> {
             try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
                 report.joined(observer, id);
                 Verification verification = new Verification(observer, clientAddresses, network, report, progress);
-                verification.followLeader(followSeconds);
+                verification.followLeader(followMillis);
                 if (observer.shadow().isDoubtful() && joins < MAX_JOINS) {
                     report.doubtful(observer.shadow());
                 } else {

@@ -155,7 +155,7 @@ class VerifyCommandTest {
         assertThat(verify("--config", config)).isEqualTo(2);
         assertThat(out.toString()).contains("ssl.quorum.keyStore.location");
         assertThat(verify("--config", directory.resolve("missing"))).isEqualTo(2);
-        assertThat(verify("--servers", "nowhere")).isEqualTo(2);
+        assertThat(verify("--servers", "2181")).isEqualTo(2);
         assertThat(verify()).isEqualTo(2);
     }
 
