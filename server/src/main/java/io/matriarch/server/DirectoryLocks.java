@@ -1,26 +1,28 @@
 package io.matriarch.server;
 
 import io.matriarch.server.internal.host.StopReason;
+import io.matriarch.storage.FileSystem;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.TolerantFileSystem;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Locks a server's data directories with a lock file in each. Two servers that shared a directory would both append to its log, and the
  * second would truncate the first one's current write as a torn tail. The operating system releases the locks when the process exits for
- * any reason.
+ * any reason. A volume without file locks causes a warning, and is not protected.
  */
 public final class DirectoryLocks implements AutoCloseable {
     /** Compat: ZooKeeper ignores a file with this name. */
@@ -31,9 +33,14 @@ public final class DirectoryLocks implements AutoCloseable {
 
     private static final int MAX_PID_BYTES = 20;
 
-    private final List<FileChannel> channels = new ArrayList<>();
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocks.class);
 
-    private DirectoryLocks() {}
+    private final List<Closeable> held = new ArrayList<>();
+    private final FileSystem files;
+
+    private DirectoryLocks(FileSystem files) {
+        this.files = files;
+    }
 
     /**
      * Locks both directories, which may be the same, and creates them if necessary.
@@ -41,7 +48,16 @@ public final class DirectoryLocks implements AutoCloseable {
      * @throws ServerStartException if another server has locked a directory, or a directory is not writable
      */
     public static DirectoryLocks take(Path dataDir, Path dataLogDir) {
-        DirectoryLocks locks = new DirectoryLocks();
+        return take(dataDir, dataLogDir, LOG::warn);
+    }
+
+    /** Like {@link #take(Path, Path)}, but reports a volume without file locks to {@code warnings} instead of the log. */
+    public static DirectoryLocks take(Path dataDir, Path dataLogDir, Consumer<String> warnings) {
+        return takeOn(new TolerantFileSystem(new RealFileSystem(), warnings), dataDir, dataLogDir);
+    }
+
+    static DirectoryLocks takeOn(FileSystem files, Path dataDir, Path dataLogDir) {
+        DirectoryLocks locks = new DirectoryLocks(files);
         Path busy = locks.lockAll(dataDir, dataLogDir);
         if (busy != null) {
             throw new ServerStartException(
@@ -58,21 +74,24 @@ public final class DirectoryLocks implements AutoCloseable {
      * @throws ServerStartException if a ZooKeeper server uses them, or a directory cannot be written
      */
     public static DirectoryLocks takeIfFree(Path dataDir, Path dataLogDir) {
-        DirectoryLocks locks = new DirectoryLocks();
+        DirectoryLocks locks = new DirectoryLocks(new TolerantFileSystem(new RealFileSystem(), LOG::warn));
         locks.lockAll(dataDir, dataLogDir);
         return locks;
     }
 
     /** Takes all locks or none. Returns the directory that another server has locked, or null on success. */
     private @Nullable Path lockAll(Path dataDir, Path dataLogDir) {
-        Set<Path> directories = new LinkedHashSet<>(List.of(normal(dataDir)));
-        directories.add(normal(dataLogDir));
+        // A link can lead to the other directory, which must then be created first.
+        boolean isLink = Files.isSymbolicLink(dataDir);
+        Path first = isLink ? dataLogDir : dataDir;
+        Path second = isLink ? dataDir : dataLogDir;
         try {
-            for (Path directory : directories) {
-                if (!tryLock(directory)) {
-                    close();
-                    return directory;
-                }
+            if (!tryLock(first)) {
+                return normal(first);
+            }
+            if (!files.isSameDirectory(first.toString(), second.toString()) && !tryLock(second)) {
+                close();
+                return normal(second);
             }
             rejectRunningZooKeeper(dataDir);
             return null;
@@ -117,33 +136,23 @@ public final class DirectoryLocks implements AutoCloseable {
     private boolean tryLock(Path directory) {
         Path file = directory.resolve(FILE_NAME);
         try {
-            Files.createDirectories(directory);
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            channels.add(channel);
-            return !isTaken(channel);
+            files.createDirectories(directory.toString());
+            Closeable lock = files.tryLock(file.toString());
+            return lock != null && held.add(lock);
         } catch (IOException e) {
+            String fix = e instanceof AccessDeniedException && Files.exists(file)
+                    ? "make that file writable for the server's user, or delete it if no server is running"
+                    : "the server needs a working disk and write access to its data directory";
             throw new ServerStartException(
-                    "cannot lock " + file + ": " + e + "; the server needs write access to its data directory",
-                    StopReason.EXIT_DATA_DIRECTORY,
-                    e);
-        }
-    }
-
-    private static boolean isTaken(FileChannel channel) throws IOException {
-        try {
-            FileLock lock = channel.tryLock();
-            return lock == null;
-        } catch (OverlappingFileLockException e) {
-            // Another server in this JVM holds the lock.
-            return true;
+                    "cannot lock " + file + ": " + e + "; " + fix, StopReason.EXIT_DATA_DIRECTORY, e);
         }
     }
 
     @Override
     public void close() {
         try {
-            for (FileChannel channel : channels) {
-                channel.close();
+            for (Closeable lock : held) {
+                lock.close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -32,6 +32,7 @@ import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
+import io.matriarch.storage.TolerantFileSystem;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
@@ -125,13 +126,14 @@ public final class MatriarchServer implements AutoCloseable {
         for (TraceListener listener : listeners) {
             traces.addListener(listener::traced);
         }
-        DirectoryLocks locks = DirectoryLocks.take(config.dataDir(), config.dataLogDir());
+        FileSystem volume = new TolerantFileSystem(disk, warning -> LOG.warn("server {}: {}", config.self(), warning));
+        DirectoryLocks locks = DirectoryLocks.takeOn(volume, config.dataDir(), config.dataLogDir());
         AuditLog audit = new AuditLog(config.isAudited(), traces);
         HttpPorts ports = HttpPorts.open(config, keys.admin());
         try {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
-            SlowFsyncReporter files =
-                    new SlowFsyncReporter(config.fsyncsLog() ? disk : new NoFsyncFileSystem(disk), System::nanoTime);
+            SlowFsyncReporter files = new SlowFsyncReporter(
+                    config.fsyncsLog() ? volume : new NoFsyncFileSystem(volume), System::nanoTime);
             StartupMetrics times = new StartupMetrics(loader);
             StorageLane lane;
             try (ParallelLoader beside = new ParallelLoader(times)) {
@@ -202,8 +204,11 @@ public final class MatriarchServer implements AutoCloseable {
     static void refuseLoneServerWithoutDatabase(ServerConfig config, StorageLane lane) {
         if (config.isStandalone() && lane.lastLogged().equals(Zxid.NONE)) {
             lane.close();
+            String cause = config.storage().createsDatabase()
+                    ? ", only damaged files that were set aside"
+                    : ", and db.autocreate=false";
             throw new ServerStartException(
-                    "there is no database in " + config.dataDir() + ", and db.autocreate=false; restore a backup, or"
+                    "there is no database in " + config.dataDir() + cause + "; restore a backup, or"
                             + " create a file named initialize there if this server is new",
                     StopReason.EXIT_DATA_DIRECTORY);
         }

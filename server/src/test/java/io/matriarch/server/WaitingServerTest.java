@@ -355,8 +355,8 @@ class WaitingServerTest {
         start(2, members, careful);
         assertThat(start(1, members, careful).reportWith("server 2: it has"))
                 .startsWith("no leader: 2 of 2 voters are needed, and no reachable voter has a database. About this"
-                        + " server: it has no database and cannot vote (db.autocreate=false); ")
-                .contains(". About server 2: it has no database and cannot vote (db.autocreate=false); ");
+                        + " server: it has no database and cannot vote")
+                .contains(". About server 2: it has no database and cannot vote");
     }
 
     @Test

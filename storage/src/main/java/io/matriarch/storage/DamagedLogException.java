@@ -11,6 +11,7 @@ final class DamagedLogException extends StorageException {
                     + " 'matriarch restore --data-dir', or accept the loss as described in docs/storage-faults.md";
 
     private final String description;
+    private final String advice;
     private final transient @Nullable LogHole hole;
 
     /** Damage that records from a peer cannot repair. */
@@ -19,7 +20,13 @@ final class DamagedLogException extends StorageException {
     }
 
     DamagedLogException(String description, @Nullable LogHole hole) {
-        super(description + ". " + ADVICE);
+        this(description, hole, ADVICE);
+    }
+
+    /** Damage for which there is a more specific remedy than {@link #ADVICE}. */
+    DamagedLogException(String description, @Nullable LogHole hole, String advice) {
+        super(description + ". " + advice);
+        this.advice = advice;
         this.description = description;
         this.hole = hole;
     }
@@ -33,5 +40,14 @@ final class DamagedLogException extends StorageException {
     @Nullable
     LogHole hole() {
         return hole;
+    }
+
+    String advice() {
+        return advice;
+    }
+
+    @Override
+    public String problem() {
+        return description;
     }
 }

@@ -21,6 +21,7 @@ final class DataDirLayout {
     static final String SNAPSHOT_PREFIX = "snapshot.";
     static final String ASIDE_PREFIX = "aside.";
     static final String INCOMING_PREFIX = "incoming.";
+    static final String REPLACED_PREFIX = "replaced.";
     static final String TMP_SUFFIX = ".tmp";
     static final String GZIP_SUFFIX = ".gz";
     static final String SNAPPY_SUFFIX = ".snappy";
@@ -32,13 +33,19 @@ final class DataDirLayout {
     private final FileSystem files;
     private final StorageOptions options;
     private final String snapshotDirectory;
-    private final String logDirectory;
+    private String logDirectory;
 
     DataDirLayout(FileSystem files, StorageOptions options) {
         this.files = files;
         this.options = options;
         this.snapshotDirectory = options.dataDir() + VERSION_DIRECTORY;
-        this.logDirectory = options.logDir() + VERSION_DIRECTORY;
+        this.logDirectory = resolveLogDirectory();
+    }
+
+    /** Gives one directory one name, so that paths can be compared. */
+    private String resolveLogDirectory() {
+        String configured = options.logDir() + VERSION_DIRECTORY;
+        return files.isSameDirectory(snapshotDirectory, configured) ? snapshotDirectory : configured;
     }
 
     /** A log or snapshot file, with the zxid from its name. */
@@ -146,7 +153,10 @@ final class DataDirLayout {
     void prepare(Notices notices) throws IOException {
         files.createDirectories(snapshotDirectory);
         files.createDirectories(logDirectory);
+        logDirectory = resolveLogDirectory();
+        undoInterruptedReplacements(snapshotDirectory);
         if (!logDirectory.equals(snapshotDirectory)) {
+            undoInterruptedReplacements(logDirectory);
             refuseStrays(snapshotDirectory, LOG_PREFIX, "dataLogDir " + logDirectory);
             refuseStrays(logDirectory, SNAPSHOT_PREFIX, "dataDir " + snapshotDirectory);
         }
@@ -156,6 +166,18 @@ final class DataDirLayout {
                 // Deviation: ZooKeeper reads log.5.bak as a log. Matriarch reads only names that a server generates.
                 notices.add("ignored " + path
                         + ": invalid log file name. ZooKeeper would read this file, so move it elsewhere");
+            }
+        }
+    }
+
+    /** Cleans up after a crash on a volume that lacks {@link OptionalOperation#REPLACING_RENAME}. */
+    private void undoInterruptedReplacements(String directory) throws IOException {
+        for (String old : pathsWith(directory, REPLACED_PREFIX)) {
+            String path = directory + "/" + old.substring(directory.length() + 1 + REPLACED_PREFIX.length());
+            if (files.exists(path)) {
+                files.delete(old);
+            } else {
+                files.rename(old, path);
             }
         }
     }

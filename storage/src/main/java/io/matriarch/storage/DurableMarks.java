@@ -99,6 +99,10 @@ final class DurableMarks {
         }
     }
 
+    String path() {
+        return path;
+    }
+
     /** Whether the file is valid, which shows that Matriarch was the last to use this directory. */
     boolean isLoaded() {
         return isLoaded;

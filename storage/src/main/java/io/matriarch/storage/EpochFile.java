@@ -55,8 +55,8 @@ final class EpochFile {
         if (tmp.isEmpty()) {
             throw new StorageException(
                     path() + " does not contain a number, so the epoch that this server last accepted is unknown."
-                            + " Write the highest acceptedEpoch of any server in the ensemble to this file"
-                            + " (on a standalone server, the value of currentEpoch), then restart the server");
+                            + " Write the highest acceptedEpoch of any server in the ensemble to this file,"
+                            + " then restart the server");
         }
         return tmp;
     }

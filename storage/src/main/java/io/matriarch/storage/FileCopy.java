@@ -50,6 +50,27 @@ final class FileCopy {
         return path;
     }
 
+    /**
+     * Replaces a file with a copy if it must not be changed in place. Files from a backup are often read-only or hard links, which works
+     * with ZooKeeper because it writes only new files. Durable on return.
+     */
+    static void makeWritable(FileSystem files, String directory, String name) throws IOException {
+        String path = directory + "/" + name;
+        if (!files.isReadOnlyOrShared(path)) {
+            return;
+        }
+        String copy = withPrefix(DataDirLayout.INCOMING_PREFIX, path);
+        files.delete(copy);
+        files.openForWriting(copy).close();
+        files.copyPermissions(path, copy);
+        if (files.isReadOnlyOrShared(copy)) {
+            files.restrictToOwner(copy);
+        }
+        whole(files, path, copy);
+        files.rename(copy, path);
+        files.forceDirectory(directory);
+    }
+
     /** Returns {@code path} with {@code prefix} before its file name. */
     static String withPrefix(String prefix, String path) {
         int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf(File.separatorChar)) + 1;

@@ -86,14 +86,14 @@ final class LogRepair {
     Damage damage() {
         LogHole hole = current.hole();
         if (hole == null) {
-            return new Damage(current.description(), DamagedLogException.ADVICE, null);
+            return new Damage(current.description(), current.advice(), null);
         }
         // A hole that has no records, such as a damaged header, is confirmed by the record next to it.
         Zxid before = missing == null || isComplete(hole) ? frontier(hole) : missing.next();
         String needed = missing == null || isComplete(hole) ? "the record before " + before : "record " + missing;
         return new Damage(
                 current.description() + "; " + needed + " is needed",
-                DamagedLogException.ADVICE,
+                current.advice(),
                 new RepairMessage.Request(before, hole.after()));
     }
 

@@ -172,6 +172,7 @@ final class PendingChange {
 
     /** Truncates a file. Durable on return. */
     void cut(NumberedFile log, long offset) throws IOException {
+        FileCopy.makeWritable(files, log.directory(), log.name());
         try (FileSystem.WritableFile file = files.openForWriting(log.path())) {
             file.truncate(offset);
             file.force();

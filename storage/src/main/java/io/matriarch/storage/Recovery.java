@@ -11,6 +11,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,9 @@ final class Recovery {
     private Zxid replayBase = Zxid.ZERO;
 
     private Zxid replayed = Zxid.ZERO;
+
+    /** Whether a replay has started, and skipped no damaged snapshot. */
+    private boolean hasNewestSnapshot;
 
     /**
      * The end of the recovered history.
@@ -87,6 +91,9 @@ final class Recovery {
         for (String unfinished : layout.incomings()) {
             files.delete(unfinished);
         }
+        for (String name : List.of(EpochFile.ACCEPTED, EpochFile.CURRENT, DurableMarks.NAME)) {
+            FileCopy.makeWritable(files, layout.snapshotDirectory(), name);
+        }
         OptionalLong epoch = new EpochFile(files, layout, EpochFile.CURRENT).read(new Notices());
         storedEpoch = epoch.orElse(0);
         boolean startsAgain = hasInitializeMarker() && layout.snapshots().isEmpty();
@@ -98,10 +105,11 @@ final class Recovery {
         Position position;
         try {
             position = recoverHistory();
-        } catch (DamagedLogException damage) {
-            LogRepair begun = new LogRepair(files, layout, marks, notices, damage, this::findDamage);
+        } catch (DamagedLogException found) {
+            DamagedLogException damage = withRemedy(found);
+            LogRepair begun = new LogRepair(files, layout, marks, notices, damage, () -> findDamage(marks));
             if (!options.repairsFromPeers()) {
-                throw new StorageException(begun.damage().description() + ". " + DamagedLogException.ADVICE, damage);
+                throw new DamagedLogException(begun.damage().description(), null, damage.advice());
             }
             repair = begun;
             position = withoutHistory();
@@ -117,20 +125,49 @@ final class Recovery {
         return repair;
     }
 
-    /** Reads the log again without applying it, and returns its first damage; null if it has none. */
-    private @Nullable DamagedLogException findDamage() throws IOException {
+    /** Recognizes damage that an operator may have caused on purpose, and names the step that resolves it. */
+    private DamagedLogException withRemedy(DamagedLogException damage) throws IOException {
+        if (!hasNewestSnapshot || findDamage(marks) == null) {
+            return damage;
+        }
+        String misnamed = MisnamedLogs.remedy(files, layout, replayed);
+        if (misnamed != null) {
+            return new DamagedLogException(damage.description(), damage.hole(), misnamed);
+        }
+        if (findDamage(new DurableMarks(files, layout, false)) != null) {
+            return damage;
+        }
+        return new DamagedLogException(
+                damage.description(),
+                damage.hole(),
+                "If you restored, shortened or deleted files on purpose, delete " + marks.path()
+                        + (options.isAlone() ? "" : " on every server")
+                        + " to accept the rollback, and restart. Otherwise check dataLogDir and its mount, and put the missing logs"
+                        + " back or see docs/storage-faults.md");
+    }
+
+    /** Reads the log again without applying it, and returns its first damage in the light of {@code known}; null if it has none. */
+    private @Nullable DamagedLogException findDamage(DurableMarks known) throws IOException {
         try {
-            LogReplay replay = new LogReplay(files, marks, new Notices(), (entry, file, offset) -> true);
+            LogReplay replay = new LogReplay(files, known, new Notices(), (entry, file, offset) -> true);
             replay.run(layout.logs(), replayBase);
-            requireEnd(replay);
+            requireEnd(replay, known);
             return null;
         } catch (DamagedLogException damage) {
             return damage;
         }
     }
 
-    private void requireEnd(LogReplay replay) {
-        replay.requireEnd(marks.highWater(), "this server had fsynced its log up to " + marks.highWater(), storedEpoch);
+    private void requireEnd(LogReplay replay, DurableMarks known) {
+        replay.requireEnd(known.highWater(), highWaterEvidence(), storedEpoch);
+    }
+
+    private String highWaterEvidence() {
+        return "this server had fsynced its log up to " + marks.highWater() + " according to " + marks.path();
+    }
+
+    private String howToStartEmpty() {
+        return "create an empty file named initialize in " + options.dataDir();
     }
 
     private Position recoverHistory() throws IOException {
@@ -163,10 +200,11 @@ final class Recovery {
             return withoutHistory();
         }
         if (!marks.highWater().equals(Zxid.NONE)) {
-            throw new DamagedLogException("there is no snapshot and no log in " + layout.snapshotDirectory()
-                    + ", but this server had" + " fsynced its log up to " + marks.highWater()
-                    + " (to start with an empty database, create an empty file named initialize in " + options.dataDir()
-                    + ")");
+            throw new DamagedLogException(
+                    "there is no snapshot and no log in " + layout.snapshotDirectory() + ", but " + highWaterEvidence(),
+                    null,
+                    "If you deleted the files on purpose, " + howToStartEmpty()
+                            + " to start with an empty database. Otherwise put them back, or restore a backup");
         }
         createDatabase();
         return recoverFromSnapshot();
@@ -174,10 +212,10 @@ final class Recovery {
 
     /** Returns the reason why an empty directory must not become a new database, or null if it may. */
     private @Nullable String whyNoNewDatabase() throws IOException {
-        if (!layout.asides().isEmpty()) {
-            return ", only damaged files that were set aside";
-        } else if (hasInitializeMarker()) {
+        if (hasInitializeMarker()) {
             return null;
+        } else if (!layout.asides().isEmpty()) {
+            return ", only damaged files that were set aside; to start with an empty database, " + howToStartEmpty();
         } else if (!options.createsDatabase()) {
             return ", and an empty database requires db.autocreate or a file named initialize";
         }
@@ -185,8 +223,8 @@ final class Recovery {
         boolean hadOne = !options.isAlone() && current.read(notices).orElse(0) > 0;
         return hadOne
                 ? ", although " + current.path()
-                        + " shows that this server had data; to start the ensemble with an empty database,"
-                        + " create an empty file named initialize in " + options.dataDir()
+                        + " shows that this server had data; to start the ensemble with an empty database, "
+                        + howToStartEmpty()
                 : null;
     }
 
@@ -240,13 +278,14 @@ final class Recovery {
     private Position replay(Zxid base, Map<Zxid, String> broken) throws IOException {
         replayBase = base;
         replayed = base;
+        hasNewestSnapshot = broken.isEmpty();
         LogReplay replay = new LogReplay(files, marks, notices, (entry, file, offset) -> {
             broken.remove(entry.zxid());
             applyEntry(entry, file, offset);
             return true;
         });
         Outcome outcome = replay.run(layout.logs(), base);
-        requireEnd(replay);
+        requireEnd(replay, marks);
         // A snapshot labeled (e,0) holds everything before the first record of epoch e.
         broken.keySet().removeIf(label -> label.counter() == 0 && marks.predecessorOf(label.next()) != null);
         if (!broken.isEmpty()) {
@@ -257,8 +296,17 @@ final class Recovery {
             replay.requireEnd(newest.getKey(), what, storedEpoch);
             throw new DamagedLogException(what);
         }
+        // If the marks are valid, they have just proved that nothing is missing.
+        String misnamed = marks.isLoaded() ? null : MisnamedLogs.remedy(files, layout, outcome.last());
+        if (misnamed != null) {
+            throw new StorageException("the log ends at " + outcome.last() + ". " + misnamed);
+        }
         repair(outcome);
-        return new Position(base, outcome.last(), outcome.behindLast());
+        Cut end = outcome.behindLast();
+        return new Position(
+                base,
+                outcome.last(),
+                end == null || files.isReadOnlyOrShared(end.file().path()) ? null : end);
     }
 
     private void applyEntry(LogEntry entry, NumberedFile file, long offset) {
@@ -297,6 +345,8 @@ final class Recovery {
     private void force(NumberedFile file) throws IOException {
         try (FileSystem.WritableFile opened = files.openForWriting(file.path())) {
             opened.force();
+        } catch (AccessDeniedException readOnly) {
+            // An operator put this file here, so it holds no write that a crashed server left in the page cache.
         }
     }
 
@@ -325,12 +375,14 @@ final class Recovery {
     private void reconcileEpochs(Position position, boolean isDeclaredNew) throws IOException {
         EpochFile acceptedFile = new EpochFile(files, layout, EpochFile.ACCEPTED);
         EpochFile currentFile = new EpochFile(files, layout, EpochFile.CURRENT);
-        OptionalLong storedAccepted = acceptedFile.readStrict(notices);
+        // A standalone server has promised its epoch to no other server.
+        OptionalLong storedAccepted = options.isAlone() ? acceptedFile.read(notices) : acceptedFile.readStrict(notices);
         OptionalLong storedCurrent = currentFile.read(notices);
-        if (storedAccepted.isPresent() && storedAccepted.getAsLong() < storedCurrent.orElse(0)) {
+        if (!options.isAlone() && storedAccepted.isPresent() && storedAccepted.getAsLong() < storedCurrent.orElse(0)) {
             throw new StorageException(acceptedFile.path() + " contains " + storedAccepted.getAsLong() + ", less than "
                     + storedCurrent.getAsLong() + " in " + currentFile.path()
-                    + ". One of the files was edited or copied from another server; restore the correct file");
+                    + ". One of the files was edited or copied from another server; restore the correct file, or write the"
+                    + " highest acceptedEpoch of any server in the ensemble to " + acceptedFile.path());
         }
         // A damaged log is not loaded, but its file names still prove which epochs this server has promised.
         List<NumberedFile> logs = repair == null ? List.of() : layout.logs();

@@ -18,6 +18,6 @@ public class StorageException extends RuntimeException {
 
     /** Returns the message without the advice on repairing a server, for tools that read a copy. */
     public String problem() {
-        return String.valueOf(getMessage()).replace(". " + DamagedLogException.ADVICE, "");
+        return String.valueOf(getMessage());
     }
 }

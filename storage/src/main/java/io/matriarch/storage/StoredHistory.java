@@ -117,7 +117,10 @@ public final class StoredHistory {
         try {
             replay.run(numbered, base);
             if (!progress.isStopped) {
-                replay.requireEnd(highWater(), "the server had fsynced its log up to " + highWater(), storedEpoch);
+                replay.requireEnd(
+                        highWater(),
+                        "the server had fsynced its log up to " + highWater() + " according to " + marks.path(),
+                        storedEpoch);
             }
             return new End(progress.last, null);
         } catch (DamagedLogException damage) {

@@ -89,7 +89,7 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
 
     /** Keeps the old file until the new one is in place, because the volume may reject every rename. */
     private void replaceInTwoSteps(String from, String to) throws IOException {
-        String old = FileCopy.withPrefix("replaced.", to);
+        String old = FileCopy.withPrefix(DataDirLayout.REPLACED_PREFIX, to);
         strict.delete(old);
         strict.rename(to, old);
         try {

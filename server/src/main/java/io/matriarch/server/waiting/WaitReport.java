@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a server is not serving: how many voters are needed, how many are available, and the problem with each other voter. */
 final class WaitReport {
     private static final String NO_DATABASE =
-            "has no database and cannot vote (db.autocreate=false); restore a backup or, for a new ensemble, create"
-                    + " an empty file named initialize in its dataDir, then restart it";
+            "has no database and cannot vote, because its snapshots and logs are missing; copy them from a backup or another"
+                    + " server or, to start the whole ensemble empty, create an empty file named initialize in each dataDir, then restart";
 
     /** The time during which missing servers are assumed to be still starting. */
     private static final int START_SECONDS = 30;

@@ -1,0 +1,149 @@
+package io.matriarch.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.wire.Zxid;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Storage on a volume that fails every optional operation. */
+class TolerantFileSystemTest {
+    private final List<String> warnings = new ArrayList<>();
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Invalid argument",
+                "Operation not supported",
+                "Not supported",
+                "Function not implemented",
+                "Operation not permitted"
+            })
+    void unsupportedOperations_warnOnceAndKeepTheHistory(String error) throws IOException {
+        FileSystem files = new TolerantFileSystem(failing(error), warnings::add);
+        StorageOptions options = StorageOptions.in(home.toString());
+        StorageLane lane = StorageLane.open(files, options, new RecoveredHistory());
+        Histories.appendRange(lane, 1, 20);
+        lane.perform(new Effect.Truncate(21, new Zxid(10)));
+        Histories.appendRange(lane, 11, 12);
+        Files.writeString(home.resolve("version-2/acceptedEpoch.tmp"), "left by a crash");
+        lane.perform(new Effect.StoreAcceptedEpoch(22, 10));
+        lane.close();
+        assertThat(Histories.recover(files, options).zxids()).hasSize(12);
+        assertThat(home.resolve("version-2/acceptedEpoch")).hasContent("10");
+        assertThat(warnings).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Input/output error",
+                "No space left on device",
+                "Read-only file system",
+                "Stale file handle",
+                "Eingabe-/Ausgabefehler"
+            })
+    void realErrors_areNeverTolerated(String error) {
+        for (OptionalOperation operation : OptionalOperation.values()) {
+            assertThat(operation.isUnsupported(new IOException(error))).isFalse();
+            assertThat(operation.isUnsupported(new FileSystemException("/Invalid argument", null, error)))
+                    .isFalse();
+        }
+        assertThat(VolumeProbe.of(failing(error), home).failure()).contains(error);
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void probe_namesWhatIsMissingAndLeavesNoFile() {
+        assertThat(VolumeProbe.of(home.resolve("not/created"))).isEqualTo(new VolumeProbe(true, List.of(), null));
+        VolumeProbe probe = VolumeProbe.of(failing("Operation not supported"), home);
+        assertThat(probe.failure()).isNull();
+        assertThat(probe.warnings()).hasSize(5).allMatch(line -> line.contains(home + " does not support"));
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void crashBetweenTwoRenames_keepsThePromisedEpoch() throws IOException {
+        Path data = Files.createDirectory(home.resolve("version-2"));
+        Files.writeString(data.resolve("replaced.acceptedEpoch"), "7");
+        Files.writeString(data.resolve("replaced.currentEpoch"), "1");
+        Files.writeString(data.resolve("currentEpoch"), "2");
+        Histories.recover(new RealFileSystem(), StorageOptions.in(home.toString()));
+        assertThat(data.resolve("acceptedEpoch")).hasContent("7");
+        assertThat(data.resolve("currentEpoch")).hasContent("2");
+        assertThat(data).isDirectoryNotContaining("glob:**/replaced.*");
+    }
+
+    @Test
+    void translations_areReadInTheCharsetOfTheirCatalog() throws IOException {
+        List<String> texts = List.of("", "Invalid argument", "charset=ISO-8859-1\n", "ungültig");
+        ByteBuffer catalog = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        catalog.putInt(0x950412de).putInt(0).putInt(2).putInt(20).putInt(36);
+        int at = 64;
+        for (String text : texts) {
+            catalog.putInt(text.length()).putInt(at).put(at, text.getBytes(StandardCharsets.ISO_8859_1));
+            at += 32;
+        }
+        Files.write(Files.createDirectories(home.resolve("de/LC_MESSAGES")).resolve("libc.mo"), catalog.array());
+        Files.writeString(
+                Files.createDirectories(home.resolve("fr/LC_MESSAGES")).resolve("libc.mo"), "damaged");
+        assertThat(LibcTranslations.read(List.of(home.resolve("missing"), home), text -> true))
+                .isEqualTo(Map.of("ungültig", "Invalid argument"));
+    }
+
+    private static FileSystem failing(String error) {
+        return new ForwardingFileSystem(new RealFileSystem()) {
+            @Override
+            public void forceDirectory(String directory) throws IOException {
+                throw new IOException(error);
+            }
+
+            @Override
+            public Closeable tryLock(String path) throws IOException {
+                throw new IOException(error);
+            }
+
+            @Override
+            public void restrictToOwner(String path) throws IOException {
+                throw new FileSystemException(path, null, error);
+            }
+
+            @Override
+            public void rename(String from, String to) throws IOException {
+                if (exists(to)) {
+                    throw new FileSystemException(from, to, error);
+                }
+                super.rename(from, to);
+            }
+
+            @Override
+            public WritableFile openForWriting(String path) throws IOException {
+                return new ForwardingFile(super.openForWriting(path)) {
+                    @Override
+                    public void truncate(long size) throws IOException {
+                        if (size < size()) {
+                            throw new IOException(error);
+                        }
+                    }
+                };
+            }
+        };
+    }
+}
