@@ -3,6 +3,8 @@ package io.matriarch.cli.backup;
 import com.sun.net.httpserver.HttpExchange;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.contact.HttpEndpoint;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.TolerantFileSystem;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -11,7 +13,6 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,8 @@ final class AgeMetrics implements AutoCloseable {
         text = next;
         if (file != null && isChanged) {
             Path temporary = Files.writeString(file.resolveSibling(file.getFileName() + BackupDirectory.TMP), next);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            // No warning: the next export replaces a file that a crash has lost.
+            new TolerantFileSystem(new RealFileSystem(), warning -> {}).rename(temporary.toString(), file.toString());
         }
     }
 

@@ -240,7 +240,7 @@ public final class BackupCommand implements Callable<Integer> {
                 System::currentTimeMillis);
         long maxAge = maxAgeMillis != null ? maxAgeMillis : isFollowing ? FOLLOW_MAX_AGE_MILLIS : ONCE_MAX_AGE_MILLIS;
         Thread hook = new Thread(this::stopAndWait, "backup-stop");
-        try (BackupDirectory directory = BackupDirectory.open(root, files);
+        try (BackupDirectory directory = BackupDirectory.open(root, files, report::warning);
                 AgeMetrics metrics = new AgeMetrics(root, maxAge, metricsFile)) {
             BackupAgent created =
                     new BackupAgent(directory, source, settings, report, manifest -> export(metrics, manifest, report));

@@ -4,13 +4,12 @@ import io.matriarch.cli.archive.BackupFiles;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
+import io.matriarch.storage.TolerantFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +17,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A backup directory that is locked for writing. Its files are accessible only to their owner from the moment of their creation. */
@@ -31,12 +31,16 @@ final class BackupDirectory implements Closeable {
 
     private final Path root;
     private final FileSystem files;
-    private final FileChannel lock;
+    private final Closeable lock;
 
-    private BackupDirectory(Path root, FileSystem platform, FileChannel lock) {
+    private BackupDirectory(Path root, FileSystem files, Closeable lock) {
         this.root = root;
+        this.files = files;
         this.lock = lock;
-        this.files = new ForwardingFileSystem(platform) {
+    }
+
+    private static FileSystem withPrivateFiles(FileSystem platform) {
+        return new ForwardingFileSystem(platform) {
             @Override
             public WritableFile openForWriting(String path) throws IOException {
                 openPrivate(Path.of(path)).close();
@@ -50,18 +54,19 @@ final class BackupDirectory implements Closeable {
      *
      * @throws BackupException if the directory has other content or another writer
      */
-    static BackupDirectory open(Path root, FileSystem platform) throws IOException {
+    static BackupDirectory open(Path root, FileSystem platform, Consumer<String> warnings) throws IOException {
         requireBackupOrEmpty(root);
-        platform.createDirectories(root.toString());
-        BackupDirectory directory = new BackupDirectory(root, platform, openPrivate(root.resolve(LOCK)));
+        FileSystem files = new TolerantFileSystem(withPrivateFiles(platform), warnings);
+        files.createDirectories(root.toString());
+        BackupDirectory directory = new BackupDirectory(root, files, lock(root, files));
         try {
-            directory.lock();
             if (!BackupManifest.existsIn(root)) {
-                restrict(root);
+                // No warning: a mount point may belong to another user, and the files in it are still private.
+                new TolerantFileSystem(platform, warning -> {}).restrictToOwner(root.toString());
                 directory.writeManifest(BackupManifest.EMPTY);
             }
-            platform.createDirectories(directory.data());
-            restrict(Path.of(directory.data()));
+            files.createDirectories(directory.data());
+            files.restrictToOwner(directory.data());
             return directory;
         } catch (IOException | RuntimeException e) {
             directory.close();
@@ -87,17 +92,14 @@ final class BackupDirectory implements Closeable {
         }
     }
 
-    private void lock() throws IOException {
-        boolean isLocked;
-        try {
-            isLocked = lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            isLocked = false;
-        }
-        if (!isLocked) {
+    private static Closeable lock(Path root, FileSystem files) throws IOException {
+        openPrivate(root.resolve(LOCK)).close();
+        Closeable lock = files.tryLock(root.resolve(LOCK).toString());
+        if (lock == null) {
             throw new BackupException("another backup command is writing to " + root + " and has locked " + LOCK
                     + ". Stop it, or use another directory.");
         }
+        return lock;
     }
 
     private static boolean isPosix(Path path) {
@@ -113,16 +115,6 @@ final class BackupDirectory implements Closeable {
         return FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes);
     }
 
-    private static void restrict(Path directory) throws IOException {
-        try {
-            if (isPosix(directory)) {
-                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            }
-        } catch (FileSystemException e) {
-            // A mount point may belong to another user. The files in it are still private.
-        }
-    }
-
     Path root() {
         return root;
     }
@@ -131,8 +123,11 @@ final class BackupDirectory implements Closeable {
         return files;
     }
 
-    long freeBytes() throws IOException {
-        return Files.getFileStore(root).getUsableSpace();
+    /** Returns the free space, or {@link Long#MAX_VALUE} if the volume does not report its size. */
+    long freeBytes() {
+        return root.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : root.toFile().getUsableSpace();
     }
 
     private String data() {

@@ -18,10 +18,10 @@ final class LogAppender implements Closeable {
     private static final int FLUSH_BYTES = 256 << 10;
 
     private final BackupDirectory directory;
-    private final FileSystem.WritableFile file;
     private final JuteWriter buffer = new JuteWriter(FLUSH_BYTES);
     private final Zxid previous;
     private final Zxid first;
+    private FileSystem.WritableFile file;
     private Zxid last;
     private long lastMillis;
     private long writtenBytes;
@@ -65,7 +65,10 @@ final class LogAppender implements Closeable {
             durableBytes = writtenBytes;
         }
         if (!isPublished) {
+            // Some SMB and FUSE volumes cannot rename an open file.
+            file.close();
             directory.publish(describe().name());
+            file = directory.files().openForWriting(directory.pathOf(describe().name()));
             isPublished = true;
         }
         return describe();

@@ -12,8 +12,9 @@ import io.matriarch.server.ServerStartException;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.CoreSetup;
 import io.matriarch.storage.ConfigurationFiles;
-import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.StorageLane;
+import io.matriarch.storage.TolerantFileSystem;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -28,6 +29,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,16 +43,19 @@ final class LocalServer {
     private static final long SNAPSHOT_ID = 1;
 
     private final ServerConfig config;
+    private final FileSystem files;
+    private final Consumer<String> warnings;
     private final Path zooCfg;
     private final Configuration members;
     private final ConfigurationFiles configurationFiles;
 
-    LocalServer(ServerConfig config, Path zooCfg) {
+    LocalServer(ServerConfig config, Path zooCfg, FileSystem volume, Consumer<String> warnings) {
+        this.files = new TolerantFileSystem(volume, warnings);
+        this.warnings = warnings;
         this.config = config;
         this.zooCfg = zooCfg.toAbsolutePath();
         this.members = CoreSetup.configuration(config);
-        this.configurationFiles =
-                new ConfigurationFiles(new RealFileSystem(), realPath().toString(), config.self());
+        this.configurationFiles = new ConfigurationFiles(files, realPath().toString(), config.self());
     }
 
     /** Follows symbolic links, so that a link stays a link. With reconfiguration, the server keeps its files next to the link. */
@@ -118,7 +123,7 @@ final class LocalServer {
             return null;
         }
         try {
-            return DirectoryLocks.take(config.dataDir(), config.dataLogDir());
+            return DirectoryLocks.take(config.dataDir(), config.dataLogDir(), warnings);
         } catch (ServerStartException e) {
             throw new RefusedException(
                     "Server " + config.self() + " must be stopped and its directories writable: " + e.getMessage());
@@ -172,7 +177,7 @@ final class LocalServer {
     @Nullable
     String recoverDatabase(long epoch) {
         DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
-        StorageLane lane = StorageLane.open(new RealFileSystem(), StoredSurvivors.options(config), loader);
+        StorageLane lane = StorageLane.open(files, StoredSurvivors.options(config), loader);
         try {
             DataTree tree = loader.recovered().tree();
             Zxid zxid = Zxid.ofRestored(epoch);

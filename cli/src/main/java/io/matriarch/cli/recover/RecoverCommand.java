@@ -12,6 +12,7 @@ import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.ToolConfig;
+import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -107,7 +108,9 @@ public final class RecoverCommand implements Callable<Integer> {
         long seenEpoch = seenEpoch();
         List<Address> named = servers.named();
         Network network = servers.network(null);
-        LocalServer server = new LocalServer(config, zooCfg);
+        LocalServer server = new LocalServer(config, zooCfg, new RealFileSystem(), warning -> spec.commandLine()
+                .getErr()
+                .println("Warning: " + warning));
         try {
             DirectoryLocks locks = server.lock(!isConfirmed);
             try {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.contact.Network;
-import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.FileSystem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -74,7 +74,7 @@ final class AdminClient {
     }
 
     /** Downloads a snapshot into {@code directory}, durably and under the name that a server would give it. */
-    Path downloadSnapshot(Path directory, RestoreOutput output) throws IOException {
+    Path downloadSnapshot(FileSystem files, Path directory, RestoreOutput output) throws IOException {
         HttpURLConnection connection = authorized(open("snapshot", DATABASE_TIMEOUT_MILLIS));
         String zxid = connection.getResponseCode() == HttpURLConnection.HTTP_OK
                 ? connection.getHeaderField("last_zxid")
@@ -97,7 +97,7 @@ final class AdminClient {
             };
         }
         Path snapshot = Files.move(partial, directory.resolve("snapshot." + zxid.substring(2) + suffix));
-        new RealFileSystem().forceDirectory(directory.toString());
+        files.forceDirectory(directory.toString());
         return snapshot;
     }
 

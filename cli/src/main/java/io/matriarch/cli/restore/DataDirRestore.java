@@ -4,33 +4,38 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
+import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.NewDataDirectory;
+import io.matriarch.storage.OptionalOperation;
 import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.TolerantFileSystem;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Restores the whole database into a new data directory. Its {@code version-2} appears in one rename, complete and durable. */
+/** Restores the whole database into a new data directory. Its {@code version-2} appears in one rename where that is possible. */
 final class DataDirRestore {
     private static final String VERSIONED = "version-2";
     private static final String STAGING = "restore.tmp";
     private static final int PIECE_BYTES = 1 << 18;
 
+    private final TolerantFileSystem files;
     private final Path target;
     private final RestoreOutput output;
 
     DataDirRestore(Path target, RestoreOutput output) {
+        this(new RealFileSystem(), target, output);
+    }
+
+    DataDirRestore(FileSystem volume, Path target, RestoreOutput output) {
+        this.files = new TolerantFileSystem(volume, output::warn);
         this.target = target.toAbsolutePath().normalize();
         this.output = output;
     }
@@ -52,7 +57,7 @@ final class DataDirRestore {
 
     private static boolean isEmpty(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
+            return entries.allMatch(entry -> entry.endsWith("lost+found"));
         }
     }
 
@@ -70,30 +75,29 @@ final class DataDirRestore {
     /** Writes {@code tree}, which has no sessions of clients, as the state at the start of {@code epoch}. */
     void run(DataTree tree, long epoch) throws IOException {
         Path staging = Files.createDirectories(target.resolve(STAGING));
-        Path lockFile = staging.resolve("lock");
-        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock()) {
-            if (lock == null) {
-                throw new RestoreException("Another restore is writing to " + target + ". Wait for it to end.");
-            }
-            try {
-                deleteFlat(staging.resolve(VERSIONED));
-                RestoredTree.mark(tree, Zxid.ofRestored(epoch - 1), System.currentTimeMillis());
-                // The ID is new, so that a server of the old ensemble cannot join with its data, even if it has no ID.
-                write(tree, epoch, EnsembleId.ofRecovery(epoch, new SecureRandom().nextInt()), staging, output);
-                // The operator copies the files out of their private directory.
-                for (String name :
-                        new RealFileSystem().list(staging.resolve(VERSIONED).toString())) {
-                    restrict(staging.resolve(VERSIONED).resolve(name), "rw-------");
-                }
-                check();
-                Files.move(staging.resolve(VERSIONED), target.resolve(VERSIONED), StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                deleteFlat(staging.resolve(VERSIONED));
-                deleteFlat(staging);
-            }
+        Closeable lock = files.tryLock(staging.resolve("lock").toString());
+        if (lock == null) {
+            throw new RestoreException("Another restore is writing to " + target + ". Wait for it to end.");
         }
-        RealFileSystem files = new RealFileSystem();
+        Path staged = staging.resolve(VERSIONED);
+        try {
+            deleteFlat(staged);
+            RestoredTree.mark(tree, Zxid.ofRestored(epoch - 1), System.currentTimeMillis());
+            // The ID is new, so that a server of the old ensemble cannot join with its data, even if it has no ID.
+            write(files, tree, epoch, EnsembleId.ofRecovery(epoch, new SecureRandom().nextInt()), staging, output);
+            // The operator copies the files out of their private directory.
+            for (String name : files.list(staged.toString())) {
+                files.restrictToOwner(staged.resolve(name).toString());
+            }
+            check();
+            publish(staged, target.resolve(VERSIONED));
+        } finally {
+            try (lock) {
+                deleteFlat(staged);
+            }
+            // NFS and SMB cannot remove a directory while a file in it is open.
+            deleteFlat(staging);
+        }
         files.forceDirectory(target.toString());
         files.forceDirectory(
                 Objects.requireNonNullElse(target.getParent(), target).toString());
@@ -106,36 +110,53 @@ final class DataDirRestore {
         output.line("  4. If they replace the old ensemble, continue its backup with --allow-restored.");
     }
 
+    private void publish(Path staged, Path versioned) throws IOException {
+        // An existing directory may be a link or a mount point, which a rename cannot replace.
+        if (!Files.exists(versioned)) {
+            try {
+                files.rename(staged.toString(), versioned.toString());
+                return;
+            } catch (IOException e) {
+                files.tolerate(OptionalOperation.DIRECTORY_RENAME, target.toString(), e);
+            }
+        }
+        createPrivate(files, versioned);
+        // The snapshot sorts last, so no server can load it without its epochs and its ensemble ID.
+        for (String name : files.list(staged.toString())) {
+            String incoming = Files.move(staged.resolve(name), versioned.resolve("incoming." + name))
+                    .toString();
+            try (FileSystem.WritableFile file = files.openForWriting(incoming)) {
+                file.force();
+            }
+            files.rename(incoming, versioned.resolve(name).toString());
+            files.forceDirectory(versioned.toString());
+        }
+    }
+
     /** Writes {@code tree} into {@code dataDir}, readable by its owner only, and returns the snapshot. */
-    static Path write(DataTree tree, long epoch, EnsembleId ensemble, Path dataDir, RestoreOutput output)
+    static Path write(
+            FileSystem files, DataTree tree, long epoch, EnsembleId ensemble, Path dataDir, RestoreOutput output)
             throws IOException {
-        createPrivate(dataDir.resolve(VERSIONED));
+        createPrivate(files, dataDir.resolve(VERSIONED));
         Zxid label = Zxid.of(epoch, 0);
         tree.advanceTo(label);
         long[] written = {0};
         try (FrozenTree view = tree.freeze()) {
-            return Path.of(
-                    NewDataDirectory.write(new RealFileSystem(), dataDir.toString(), view.zxid(), ensemble, () -> {
-                        SnapshotPiece piece = Objects.requireNonNull(view.next(PIECE_BYTES));
-                        written[0] += piece instanceof SnapshotPiece.Nodes nodes
-                                ? nodes.nodes().size()
-                                : 0;
-                        output.progress(() -> "Wrote " + written[0] + " of " + tree.nodeCount() + " znodes");
-                        return piece;
-                    }));
+            return Path.of(NewDataDirectory.write(files, dataDir.toString(), view.zxid(), ensemble, () -> {
+                SnapshotPiece piece = Objects.requireNonNull(view.next(PIECE_BYTES));
+                written[0] += piece instanceof SnapshotPiece.Nodes nodes
+                        ? nodes.nodes().size()
+                        : 0;
+                output.progress(() -> "Wrote " + written[0] + " of " + tree.nodeCount() + " znodes");
+                return piece;
+            }));
         }
     }
 
     /** Creates a directory that only its owner can read. */
-    static void createPrivate(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        restrict(directory, "rwx------");
-    }
-
-    private static void restrict(Path path, String permissions) throws IOException {
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-        }
+    static void createPrivate(FileSystem files, Path directory) throws IOException {
+        files.createDirectories(directory.toString());
+        files.restrictToOwner(directory.toString());
     }
 
     /** Deletes a directory that has no subdirectories, if it exists. */

@@ -1,9 +1,11 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StoredFile;
+import io.matriarch.storage.TolerantFileSystem;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -25,6 +27,7 @@ final class EnsembleRestore {
     private final boolean waitsForLeases;
     private final String endCommand;
     private final RestoreOutput output;
+    private final FileSystem files;
 
     /** The longest session timeout in the saved database. The wait for leases is rarely longer. */
     private int longestTimeoutMillis;
@@ -36,6 +39,7 @@ final class EnsembleRestore {
         this.live = live;
         this.admin = admin;
         this.output = output;
+        this.files = new TolerantFileSystem(new RealFileSystem(), output::warn);
     }
 
     /**
@@ -48,8 +52,8 @@ final class EnsembleRestore {
         Path saved = RestoreOutput.unusedName(saveDir, "");
         Path upload = saved.resolve("upload.tmp");
         try {
-            DataDirRestore.createPrivate(saved.resolve(VERSIONED));
-            DataDirRestore.createPrivate(saved);
+            DataDirRestore.createPrivate(files, saved.resolve(VERSIONED));
+            DataDirRestore.createPrivate(files, saved);
         } catch (IOException e) {
             throw new RestoreException(
                     "Cannot create " + saved + " (" + e + "). Choose a writable directory with --save-dir.", e);
@@ -57,7 +61,7 @@ final class EnsembleRestore {
         boolean isSaved = false;
         try {
             // The upload is prepared first, so that the copy misses as few writes as possible.
-            Path snapshot = DataDirRestore.write(tree, epoch, EnsembleId.NONE, upload, output);
+            Path snapshot = DataDirRestore.write(files, tree, epoch, EnsembleId.NONE, upload, output);
             long marker = marker();
             save(saved);
             isSaved = true;
@@ -74,9 +78,8 @@ final class EnsembleRestore {
 
     private void save(Path saved) throws IOException {
         try {
-            Path snapshot = admin.downloadSnapshot(saved.resolve(VERSIONED), output);
-            String damage = SnapshotScan.read(
-                            new RealFileSystem(), StoredFile.at(snapshot.toString()), this::noteTimeouts)
+            Path snapshot = admin.downloadSnapshot(files, saved.resolve(VERSIONED), output);
+            String damage = SnapshotScan.read(files, StoredFile.at(snapshot.toString()), this::noteTimeouts)
                     .damage();
             if (damage != null) {
                 throw new RestoreException("the download is damaged: " + damage + ".");

@@ -3,6 +3,9 @@ package io.matriarch.cli.subtree;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import io.matriarch.storage.FileSystem;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.TolerantFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +15,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import org.apache.zookeeper.data.ACL;
@@ -103,12 +105,10 @@ public final class SubtreeWriter implements Closeable {
         json.flush();
         channel.force(true);
         channel.close();
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-            directory.force(true);
-        } catch (IOException e) {
-            // Windows cannot open a directory. The file itself is complete.
-        }
+        // No warning: the file is complete, also on a volume that lacks an optional operation.
+        FileSystem files = new TolerantFileSystem(new RealFileSystem(), warning -> {});
+        files.rename(temporary.toString(), file.toString());
+        files.forceDirectory(String.valueOf(file.getParent()));
     }
 
     @Override

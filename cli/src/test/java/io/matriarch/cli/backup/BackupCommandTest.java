@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.BackupManifest;
+import io.matriarch.cli.archive.LimitedVolume;
 import io.matriarch.cli.ensemble.status.StatusCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.harness.ensemble.FreePorts;
@@ -87,6 +88,20 @@ class BackupCommandTest {
             }
         }
         assertThat(expect(0, "--verify", directory.resolve("data1"))).contains("valid");
+    }
+
+    @Test
+    void limitedVolume_warnsOnceButRealErrorsFail() throws Exception {
+        startEnsemble(1, "");
+        Object[] arguments = {"--servers", addresses, "--to", root};
+        assertThat(new BackupRun(new LimitedVolume(LimitedVolume.BROKEN), arguments).awaitExit(1))
+                .contains(LimitedVolume.BROKEN);
+        assertThat(new BackupRun(new LimitedVolume(LimitedVolume.UNSUPPORTED), arguments).awaitExit(0))
+                .containsOnlyOnce("fsync of a directory")
+                .containsOnlyOnce("file locks");
+        Zxid last = create(3);
+        new BackupRun(new LimitedVolume(LimitedVolume.UNSUPPORTED), arguments).awaitExit(0);
+        assertRestorable(1, last, 3);
     }
 
     @Test

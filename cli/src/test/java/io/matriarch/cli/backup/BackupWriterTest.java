@@ -163,7 +163,7 @@ class BackupWriterTest {
         Path root = directory.resolve("backup");
         history.stream(root, TestDisk.healthy(), 2, () -> {});
         var before = BackupRun.contentOf(root);
-        try (BackupDirectory opened = BackupDirectory.open(root, TestDisk.healthy())) {
+        try (BackupDirectory opened = BackupDirectory.open(root, TestDisk.healthy(), warning -> {})) {
             BackupCatalog catalog = new BackupCatalog(opened, history.settings.retention(), history.settings.clock());
             try (BackupWriter writer = new BackupWriter(opened, catalog, history.settings, history.report)) {
                 writer.append(history.next(), history.nowMillis);

@@ -66,7 +66,7 @@ final class ScriptedHistory {
      */
     BackupManifest stream(Path root, FileSystem files, int transactions, Runnable afterEach) throws IOException {
         epoch++;
-        try (BackupDirectory directory = BackupDirectory.open(root, files)) {
+        try (BackupDirectory directory = BackupDirectory.open(root, files, warning -> {})) {
             BackupCatalog catalog = new BackupCatalog(directory, settings.retention(), settings.clock());
             catalog.deleteTemporary();
             try (BackupWriter writer = new BackupWriter(directory, catalog, settings, report)) {

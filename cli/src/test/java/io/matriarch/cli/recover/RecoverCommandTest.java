@@ -3,14 +3,17 @@ package io.matriarch.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.cli.archive.LimitedVolume;
 import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.recover.Site.Run;
 import io.matriarch.cli.restore.RestoreCommand;
+import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +57,25 @@ class RecoverCommandTest {
     private static Run assertSucceeds(Run run) {
         assertThat(run.exit()).as(run.text()).isZero();
         return run;
+    }
+
+    @Test
+    void limitedVolume_warnsOnceButRealErrorsFail() throws Exception {
+        try (Site site = new Site(directory, 3, 0)) {
+            long lost = loseMajority(site);
+            ServerConfig config = ServerConfig.load(site.zooCfg(1));
+            List<String> warnings = new ArrayList<>();
+            LocalServer broken =
+                    new LocalServer(config, site.zooCfg(1), new LimitedVolume(LimitedVolume.BROKEN), warnings::add);
+            assertThatThrownBy(() -> broken.recoverDatabase(100)).hasMessageContaining(LimitedVolume.BROKEN);
+            LocalServer server = new LocalServer(
+                    config, site.zooCfg(1), new LimitedVolume(LimitedVolume.UNSUPPORTED), warnings::add);
+            server.recoverDatabase(100);
+            server.recoverMembership();
+            assertThat(warnings).hasSize(3);
+            site.serve(1);
+            assertThat(site.create(1, "/new")).isGreaterThan(lost);
+        }
     }
 
     @Test
