@@ -93,6 +93,7 @@ public final class Main implements Callable<Integer> {
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
         commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
                 .versionProvider(new Version()));
+        ReleasedAbbreviations.addTo(commandLine);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         return ParserSettings.apply(commandLine)
                 .setUsageHelpWidth(Columns.ofTerminal())

@@ -22,7 +22,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -111,14 +110,6 @@ public final class HistoryCommand implements Callable<Integer> {
                             + " the stores of --client-configuration.")
     private List<String> clientSources = List.of();
 
-    /** Keeps the abbreviations of --clients-from that --client-configuration would make ambiguous. */
-    @Option(
-            names = {"--c", "--cl", "--cli", "--clie", "--clien", "--client"},
-            paramLabel = "DIR|URL",
-            split = ",",
-            hidden = true)
-    private List<String> abbreviatedClientSources = List.of();
-
     @Mixin
     private ConnectionOptions connection =
             new ConnectionOptions("Used for the printed restore command. Default: from the stored configuration.");
@@ -199,7 +190,7 @@ public final class HistoryCommand implements Callable<Integer> {
         if (!deletions.isEmpty() && restore.servers() == null) {
             note("replace " + RestoreSuggestion.PLACEHOLDER + " with the connect string, or pass it with --servers.");
         }
-        if (scan.unknownClients() > 0 && clientSources().isEmpty()) {
+        if (scan.unknownClients() > 0 && clientSources.isEmpty()) {
             note("the client is unknown for " + scan.unknownClients() + " of " + scan.changes()
                     + " changes. If it connected to another Matriarch server, add that server with --clients-from.");
         }
@@ -210,7 +201,7 @@ public final class HistoryCommand implements Callable<Integer> {
         SessionClients clients = new SessionClients();
         ClientAccess access = access();
         read(clients, dataDir(source));
-        for (String other : clientSources()) {
+        for (String other : clientSources) {
             if (other.matches("(?i)https?://.*")) {
                 try {
                     clients.fetch(uri(other), access);
@@ -265,11 +256,6 @@ public final class HistoryCommand implements Callable<Integer> {
         } catch (URISyntaxException e) {
             throw usage("Invalid URL '" + text + "' for --clients-from: expected one such as http://zk2:8080.");
         }
-    }
-
-    private List<String> clientSources() {
-        return Stream.concat(clientSources.stream(), abbreviatedClientSources.stream())
-                .toList();
     }
 
     private ClientAccess access() {

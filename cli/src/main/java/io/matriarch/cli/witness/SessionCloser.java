@@ -2,6 +2,7 @@ package io.matriarch.cli.witness;
 
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.TlsSocket;
+import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,10 +35,16 @@ final class SessionCloser {
     private final Executor threads;
     private final ClientAccess access;
 
+    /** Unless empty, replaces the servers of each last will. */
+    private final List<InetSocketAddress> servers;
+
     /** Creates a closer that connects with the TLS settings and credentials in {@code access}. */
-    SessionCloser(Executor threads, ClientAccess access) {
+    SessionCloser(Executor threads, ClientAccess access, List<Address> servers) {
         this.threads = threads;
         this.access = access;
+        this.servers = servers.stream()
+                .map(server -> InetSocketAddress.createUnresolved(server.host(), server.port()))
+                .toList();
     }
 
     /**
@@ -61,7 +68,7 @@ final class SessionCloser {
             server.setDaemon(true);
             server.start();
             LastWill none = new LastWill(0, new byte[16], 1, List.of(), false);
-            SessionCloser closer = new SessionCloser(Runnable::run, ClientAccess.plain());
+            SessionCloser closer = new SessionCloser(Runnable::run, ClientAccess.plain(), List.of());
             for (int i = 0; i < WARM_UP_RUNS; i++) {
                 closer.closeAt(none, new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
             }
@@ -89,7 +96,8 @@ final class SessionCloser {
     boolean close(LastWill will) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
-        List<CompletableFuture<Void>> attempts = will.servers().stream()
+        List<InetSocketAddress> targets = servers.isEmpty() ? will.servers() : servers;
+        List<CompletableFuture<Void>> attempts = targets.stream()
                 .map(server ->
                         CompletableFuture.runAsync(() -> closeWithRetries(will, server, endNanos, isAnswered), threads))
                 .toList();

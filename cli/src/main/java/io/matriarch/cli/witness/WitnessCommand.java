@@ -1,7 +1,7 @@
 package io.matriarch.cli.witness;
 
 import io.matriarch.cli.contact.ClientAccess;
-import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.ConnectionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -49,7 +49,8 @@ public final class WitnessCommand implements Callable<Integer> {
     private Path path;
 
     @Mixin
-    private ClientOption client;
+    private ConnectionOptions connection = new ConnectionOptions(
+            "Close all sessions on these servers. Default: the servers that each candidate names.");
 
     @Override
     public Integer call() throws InterruptedException {
@@ -58,7 +59,7 @@ public final class WitnessCommand implements Callable<Integer> {
         if (obstacle != null) {
             throw new ParameterException(spec.commandLine(), obstacle);
         }
-        try (WitnessService service = WitnessService.start(path, access, this::say)) {
+        try (WitnessService service = WitnessService.start(path, access, connection.addresses(), this::say)) {
             say("listening at " + path);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(service)));
             new CountDownLatch(1).await();
@@ -70,7 +71,7 @@ public final class WitnessCommand implements Callable<Integer> {
 
     private ClientAccess access() {
         try {
-            return client.access();
+            return connection.client().access();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }

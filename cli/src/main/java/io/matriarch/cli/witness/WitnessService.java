@@ -1,6 +1,7 @@
 package io.matriarch.cli.witness;
 
 import io.matriarch.candidate.LastWill;
+import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -40,26 +42,29 @@ final class WitnessService implements AutoCloseable {
     });
     private final SessionCloser closer;
 
-    private WitnessService(Path path, ServerSocketChannel socket, ClientAccess access, Consumer<String> words) {
+    private WitnessService(
+            Path path, ServerSocketChannel socket, ClientAccess access, List<Address> servers, Consumer<String> words) {
         this.path = path;
         this.socket = socket;
         this.words = words;
-        this.closer = new SessionCloser(threads, access);
+        this.closer = new SessionCloser(threads, access, servers);
     }
 
-    /** Like {@link #start(Path, ClientAccess, Consumer)}, for servers that require neither TLS nor authentication. */
+    /** Like {@link #start(Path, ClientAccess, List, Consumer)}, for servers that require neither TLS nor authentication. */
     static WitnessService start(Path path, Consumer<String> words) throws IOException {
-        return start(path, ClientAccess.plain(), words);
+        return start(path, ClientAccess.plain(), List.of(), words);
     }
 
     /**
      * Starts listening. Every local user may register a last will.
      *
      * @param access the TLS settings and credentials for the servers
+     * @param servers the servers on which to close sessions; empty for those in each last will
      * @param words receives log messages, one line each
      * @throws IOException if the socket cannot be created
      */
-    static WitnessService start(Path path, ClientAccess access, Consumer<String> words) throws IOException {
+    static WitnessService start(Path path, ClientAccess access, List<Address> servers, Consumer<String> words)
+            throws IOException {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
         if (Files.exists(path)) {
             if (!Files.readAttributes(path, BasicFileAttributes.class).isOther()) {
@@ -79,7 +84,7 @@ final class WitnessService implements AutoCloseable {
             throw e;
         }
         SessionCloser.warmUp();
-        WitnessService service = new WitnessService(path, socket, access, words);
+        WitnessService service = new WitnessService(path, socket, access, servers, words);
         service.threads.execute(service::accept);
         return service;
     }

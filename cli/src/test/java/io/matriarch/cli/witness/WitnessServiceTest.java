@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.LastWill;
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -100,6 +103,21 @@ class WitnessServiceTest {
     }
 
     @Test
+    void configuredServers_replaceThoseOfTheWill() throws Exception {
+        service.close();
+        service = WitnessService.start(
+                path, ClientAccess.plain(), List.of(Address.parse(ensemble.connectString())), words::add);
+        List<InetSocketAddress> unreachable =
+                List.of(InetSocketAddress.createUnresolved("127.0.0.1", FreePorts.next()));
+        leave(new LastWill(owner.getSessionId(), owner.getSessionPasswd(), 30_000, unreachable, false).line(), "will")
+                .close();
+        assertThat(said()).endsWith(": closed");
+        try (ZooKeeperLook look = new ZooKeeperLook(ensemble.connectString())) {
+            assertThat(look.exists("/mine")).isFalse();
+        }
+    }
+
+    @Test
     void willThatIsVoid_closesNothing_andTheNextOneIsTakenAllTheSame() throws Exception {
         leave(will() + "void\n", "void").close();
         leave(will(), "will").close();
@@ -148,7 +166,7 @@ class WitnessServiceTest {
         Path secret = Files.writeString(directory.resolve("secret"), "ann:secret");
         ClientOption client = new ClientOption();
         new CommandLine(client).parseArgs("--auth", "digest:" + secret);
-        try (WitnessService authenticating = WitnessService.start(other, client.access(), words::add)) {
+        try (WitnessService authenticating = WitnessService.start(other, client.access(), List.of(), words::add)) {
             assertThat(authenticating).isNotNull();
             try (SocketChannel left = SocketChannel.open(UnixDomainSocketAddress.of(other))) {
                 left.write(ByteBuffer.wrap(will().getBytes(StandardCharsets.US_ASCII)));

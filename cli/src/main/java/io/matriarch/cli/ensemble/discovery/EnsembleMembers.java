@@ -80,7 +80,7 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
     public static EnsembleMembers query(List<Address> clientAddresses, Network network) throws CannotVerifyException {
         List<String> refusals = new ArrayList<>();
         for (Address address : clientAddresses) {
-            try (ReadingSession session = new ReadingSession(address, network)) {
+            try (ReadingSession session = ReadingSession.open(address, network)) {
                 Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
                 if (reply.body() instanceof Response.Data data && data.data() != null) {
                     return parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address);

@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble.discovery;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Credentials;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.contact.SaslLogin;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ClientRequest;
@@ -12,6 +13,7 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -36,10 +38,30 @@ public final class ReadingSession implements Closeable {
     private final DataOutputStream out;
     private final Deque<Integer> sentOpcodes = new ArrayDeque<>();
     private final long id;
+
+    /** Why this session has no SASL identity although one is configured; otherwise empty. */
+    private final String loginFailure;
+
     private int nextXid = 1;
 
     /** Connects, opens a session (which creates a transaction) and authenticates with the credentials of {@code network}. */
-    public ReadingSession(Address server, Network network) throws CannotVerifyException {
+    public static ReadingSession open(Address server, Network network) throws CannotVerifyException {
+        ReadingSession session = new ReadingSession(server, network, "");
+        SaslLogin login = new SaslLogin(network.access());
+        try {
+            if (login.isConfigured()) {
+                login.run(server, session::exchange);
+            }
+            return session;
+        } catch (IOException | MalformedException e) {
+            // The JAAS file may be there only for the quorum port, and the server may not need a login.
+            session.close();
+            return new ReadingSession(server, network, reason(e));
+        }
+    }
+
+    private ReadingSession(Address server, Network network, String loginFailure) throws CannotVerifyException {
+        this.loginFailure = loginFailure;
         this.server = server;
         try {
             this.socket = network.connect(server);
@@ -81,6 +103,18 @@ public final class ReadingSession implements Closeable {
         }
     }
 
+    private byte[] exchange(byte[] token) throws IOException {
+        Request.Sasl sasl = new Request.Sasl(Bytes.wrap(token));
+        write(new ClientRequest(nextXid++, sasl.opcode(), sasl.encode()).encode());
+        out.flush();
+        Reply reply = Reply.decode(sasl.opcode(), readFrame());
+        if (reply.err() != ErrorCode.OK || !(reply.body() instanceof Response.SaslToken response)) {
+            throw new IOException("the server rejected the credentials");
+        }
+        Bytes challenge = response.token();
+        return challenge == null ? new byte[0] : challenge.toByteArray();
+    }
+
     long id() {
         return id;
     }
@@ -112,6 +146,11 @@ public final class ReadingSession implements Closeable {
             Reply reply = Reply.decode(opcode, readFrame());
             while (reply.xid() == Reply.XID_WATCH || reply.xid() == Reply.XID_PING) {
                 reply = Reply.decode(opcode, readFrame());
+            }
+            if (reply.err() == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) {
+                throw new CannotVerifyException(server + " requires authentication"
+                        + (loginFailure.isEmpty() ? "" : ", and the SASL login failed (" + loginFailure + ")")
+                        + ": check --auth and --client-configuration");
             }
             return reply;
         } catch (IOException | MalformedException e) {

@@ -108,7 +108,7 @@ final class ServerQuery {
         } else if (!server.isServing() || server.isStandalone()) {
             return null;
         }
-        try (ReadingSession session = new ReadingSession(server.address(), network)) {
+        try (ReadingSession session = ReadingSession.open(server.address(), network)) {
             Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
             if (!(reply.body() instanceof Response.Data data) || data.data() == null) {
                 return null;

@@ -62,7 +62,7 @@ final class Verification {
     private void openAndCloseSession() {
         for (Address address : clientAddresses) {
             try {
-                new ReadingSession(address, network).close();
+                ReadingSession.open(address, network).close();
                 return;
             } catch (CannotVerifyException e) {
                 progress.show(() -> String.valueOf(e.getMessage()));
@@ -80,7 +80,7 @@ final class Verification {
         for (Address address : clientAddresses) {
             ReadingSession session;
             try {
-                session = new ReadingSession(address, network);
+                session = ReadingSession.open(address, network);
             } catch (CannotVerifyException e) {
                 report.notCompared(String.valueOf(e.getMessage()));
                 isIncomplete = true;

@@ -120,7 +120,7 @@ class TopCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--sort, size", "--limit, 51", "--duration, 10ms"})
+    @CsvSource({"--sort, size", "--limit, 51", "--duration, 10ms", "--duration, 1500ms"})
     void rejectsInvalidOptions(String option, String value) {
         assertThat(run("--servers", "127.0.0.1:1", option, value)).isEqualTo(2);
         assertThat(out.toString().lines().findFirst().orElseThrow()).contains(option, value);

@@ -1,0 +1,32 @@
+package io.matriarch.cli;
+
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Keeps the abbreviations that worked in a release and that newer options would make ambiguous. */
+final class ReleasedAbbreviations {
+    private ReleasedAbbreviations() {}
+
+    static void addTo(CommandLine root) {
+        keep(root, "elect", "--rest", "--r", "--re");
+        keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
+        keep(root, "restore", "--epoch", "--e");
+        keep(root, "witness", "--socket", "--s");
+    }
+
+    /** Adds a hidden option that replaces itself with the full name. */
+    @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack
+    private static void keep(CommandLine root, String command, String name, String... abbreviations) {
+        OptionSpec alias = OptionSpec.builder(abbreviations)
+                .hidden(true)
+                .preprocessor((arguments, spec, option, info) -> {
+                    arguments.push("=".equals(info.get("separator")) ? name + "=" + arguments.pop() : name);
+                    return true;
+                })
+                .build();
+        Objects.requireNonNull(root.getSubcommands().get(command))
+                .getCommandSpec()
+                .addOption(alias);
+    }
+}

@@ -1,0 +1,117 @@
+package io.matriarch.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.matriarch.testkit.TestEnsemble;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs both launchers with a real JVM. Non-ASCII text stays inside shell scripts, because this JVM may have an ASCII locale itself. */
+class LauncherLocaleTest {
+    private static final String TEXT = "Zürich-東京-😀-" + (char) 0xfffd;
+
+    @TempDir
+    Path directory;
+
+    /** Creates a directory that is both a built checkout and an installation. */
+    @BeforeEach
+    void install() throws IOException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "needs the locales and /proc of Linux");
+        Files.copy(Path.of("../bin/matriarch"), place("bin/checkout"));
+        Files.copy(Path.of("../dist/src/bin/matriarch"), place("bin/installation"));
+        for (String link : List.of("libexec", "dist/src/libexec")) {
+            Files.createSymbolicLink(place(link), Path.of("../dist/src/libexec").toAbsolutePath());
+        }
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes()
+                .put(
+                        Attributes.Name.CLASS_PATH,
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        for (String jar : List.of("lib/matriarch.jar", "cli/target/launcher/matriarch.jar")) {
+            new JarOutputStream(Files.newOutputStream(place(jar)), manifest).close();
+        }
+        Files.createFile(place("cli/target/launcher/stamp"));
+    }
+
+    private Path place(String name) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        return directory.resolve(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "checkout, ''",
+        "installation, LC_ALL=POSIX",
+        "checkout, LC_ALL= LANG=xx_XX.UTF-8",
+        "installation, LANG=C.UTF-8 LC_TIME=xx_XX"
+    })
+    void argumentsAndFileNamesSurvive_andCommandsGetTheCallersEnvironment(String launcher, String locale)
+            throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1)) {
+            run(0, """
+                    export text=%s options=mine java="it's mine" %s
+                    trap 'rm "$text"' EXIT
+                    echo ann:secret > "$text"
+                    env > caller
+                    sh bin/%s elect --servers %s --auth "digest:$text" --health '[ -e health ] || env > health' -- \\
+                        sh -c 'env > command; printf %%s "$1" > argument' sh "@$text"
+                    """.formatted(TEXT, locale, launcher, ensemble.connectString()));
+        }
+        assertThat(Files.readString(directory.resolve("argument"))).isEqualTo("@" + TEXT);
+        assertThat(environment("command")).isEqualTo(environment("caller"));
+        assertThat(environment("health")).isEqualTo(environment("caller"));
+    }
+
+    @Test
+    void undecodableArgument_isRejected() throws Exception {
+        assertThat(run(2, "sh bin/installation log \"$(printf 'caf\\351')\"")).contains("argument 2", "UTF-8");
+    }
+
+    /** Omits the variables that elect and shells add. */
+    private List<String> environment(String file) throws IOException {
+        return Files.readAllLines(directory.resolve(file)).stream()
+                .filter(line -> !line.matches("(MATRIARCH_(?!CALLER)\\w+|_|SHLVL)=.*"))
+                .sorted()
+                .toList();
+    }
+
+    private String run(int exitCode, String script) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("script"), script);
+        Path output = directory.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder("sh", "script")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+        String text = Files.readString(output);
+        assertThat(process.exitValue()).as("%s", text).isEqualTo(exitCode);
+        return text;
+    }
+}

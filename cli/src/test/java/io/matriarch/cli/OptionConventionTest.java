@@ -1,0 +1,277 @@
+package io.matriarch.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.cli.option.TimeSpan;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Checks the conventions on picocli's model, so that they also apply to future commands. */
+class OptionConventionTest {
+    /** The commands that connect to no server of the user. Any other command needs the connection options. */
+    private static final Set<String> OFFLINE = Set.of(
+            "matriarch",
+            "demo",
+            "server",
+            "simulate",
+            "log",
+            "snapshot",
+            "ensemble",
+            "purge",
+            "adopt",
+            "bench",
+            "soak",
+            "build",
+            "help",
+            "version");
+
+    private static final Map<String, String> SAMPLES = Map.of(
+            "--layout",
+            "kazoo",
+            "--bind",
+            "127.0.0.1",
+            "--at",
+            "latest",
+            "--before",
+            "latest",
+            "--since",
+            "latest",
+            "--until",
+            "latest");
+
+    private static final List<CommandSpec> COMMANDS =
+            withSubcommands(Main.commandLine()).toList();
+
+    private static Stream<CommandSpec> withSubcommands(CommandLine command) {
+        // Lets a test pass one option without the required ones.
+        command.getCommandSpec().parser().collectErrors(true);
+        return Stream.concat(
+                Stream.of(command.getCommandSpec()),
+                command.getSubcommands().values().stream().flatMap(OptionConventionTest::withSubcommands));
+    }
+
+    static Stream<String> commands() {
+        return COMMANDS.stream().map(CommandSpec::qualifiedName);
+    }
+
+    private static CommandSpec spec(String command) {
+        return COMMANDS.stream()
+                .filter(spec -> spec.qualifiedName().equals(command))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Parses from the root, whose parser sees all arguments first. */
+    private static ParseResult parse(String command, String... arguments) {
+        ParseResult result = COMMANDS.get(0)
+                .commandLine()
+                .parseArgs(Stream.concat(Stream.of(command.split(" ")).skip(1), Stream.of(arguments))
+                        .toArray(String[]::new));
+        while (result.hasSubcommand()) {
+            result = result.subcommand();
+        }
+        assertThat(result.errors())
+                .as("%s %s", command, List.of(arguments))
+                .allMatch(error -> String.valueOf(error.getMessage()).startsWith("Missing required"));
+        return result;
+    }
+
+    private static String valueOf(String command, String option, String text) {
+        Object value = parse(command, option, text).matchedOption(option).getValue();
+        return String.valueOf(value instanceof List<?> list ? list.get(0) : value);
+    }
+
+    private static boolean isDuration(OptionSpec option) {
+        return option.arity().max() > 0
+                && (option.type() == Duration.class
+                        || option.paramLabel().matches("TIME|DURATION|MS|MILLIS|SECONDS|MINUTES|HOURS")
+                        || option.longestName().matches(".*-(timeout|interval|duration|delay|wait|age|every|for)")
+                        || (option.userObject() instanceof Field field
+                                && field.getName().matches(".*(Nanos|Millis|Seconds|Minutes|Hours)")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void durations_acceptEveryUnit(String command) {
+        for (OptionSpec option : spec(command).options()) {
+            if (isDuration(option)) {
+                assertThat(Stream.of("86400000ms", "86400s", "1440m", "24h", "1d")
+                                .map(text -> valueOf(command, option.longestName(), text)))
+                        .containsOnly("86400000");
+                assertThat(option.paramLabel()).isEqualTo("TIME");
+                assertThat(option.converters()[0].getClass().getNestHost()).isEqualTo(TimeSpan.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shell, --timeout, 7",
+        "shell, --wait, 7",
+        "simulate, --duration, 7",
+        "ensemble status, --timeout, 7000",
+        "ensemble verify, --for, 7000",
+        "ensemble rolling-restart, --wait, 7000",
+        "backup, --timeout, 7000",
+        "restore, --timeout, 7000"
+    })
+    void bareNumbers_keepTheirUnit(String command, String option, String millis) {
+        assertThat(valueOf("matriarch " + command, option, "7")).isEqualTo(millis);
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void commandsThatConnect_shareOneDeclaration(String command) {
+        CommandSpec spec = spec(command);
+        if (!OFFLINE.contains(spec.name())) {
+            parse(command, "--servers", "a:1,b", "--servers", "c", "--auth", "digest:A", "--client-configuration", "f");
+            assertThat(mixins(spec)).contains("ConnectionOptions");
+        }
+    }
+
+    private static Stream<String> mixins(CommandSpec spec) {
+        return spec.mixins().values().stream()
+                .flatMap(mixin ->
+                        Stream.concat(Stream.of(mixin.userObject().getClass().getSimpleName()), mixins(mixin)));
+    }
+
+    private static List<String> specialValues(Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("body"), "expanded");
+        List<String> values = new ArrayList<>(
+                List.of("@" + file, "@@x", "${sys:user.dir}", "$${x}", "%n", "_NULL_", "null", "\"a\\\"b\""));
+        " !\"#$%&'()*+:;<=>?@[\\]^`{|}~"
+                .chars()
+                .forEach(c -> values.addAll(List.of((char) c + "x" + (char) c, "x" + (char) c + "y")));
+        return values;
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void textValues_arriveAsTyped(String command, @TempDir Path directory) throws IOException {
+        List<String> values = specialValues(directory);
+        for (OptionSpec option : spec(command).options()) {
+            if (option.auxiliaryTypes()[0] == String.class || option.auxiliaryTypes()[0] == Path.class) {
+                for (String value : values) {
+                    assertThat(valueOf(command, option.longestName(), value))
+                            .as(option.longestName())
+                            .isEqualTo(value);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"elect, --", "elect, --quiet", "shell, --", "shell, --plain"})
+    void nestedCommands_arriveAsTyped(String command, String before, @TempDir Path directory) throws IOException {
+        List<String> words =
+                new ArrayList<>(List.of("run", "--", "", "-h", "--servers=a", "--ser", "help", "--", "a,b"));
+        words.addAll(specialValues(directory));
+        ParseResult result = parse(
+                "matriarch " + command,
+                Stream.concat(Stream.of(before), words.stream()).toArray(String[]::new));
+        assertThat(result.matchedPositionalValue(0, List.<String>of())).isEqualTo(words);
+    }
+
+    static Stream<String> releasedCommands() throws IOException {
+        return Files.readAllLines(Path.of("src/test/resources/house/released-options.txt")).stream()
+                .filter(line -> !line.startsWith("#"));
+    }
+
+    /** Rebuilds the released command, so that picocli itself decides which abbreviations were valid. */
+    @ParameterizedTest
+    @MethodSource("releasedCommands")
+    void releasedNamesAndAbbreviations_stillParse(String line) {
+        String command = line.substring(0, line.indexOf(':'));
+        List<String> options = List.of(line.substring(command.length() + 2).split(" "));
+        CommandSpec released = CommandSpec.create();
+        released.parser().abbreviatedOptionsAllowed(true).collectErrors(true);
+        options.forEach(option ->
+                released.addOption(OptionSpec.builder(option.replace("=", "").split("\\|"))
+                        .type(option.endsWith("=") ? String.class : boolean.class)
+                        .build()));
+        CommandLine releasedParser = new CommandLine(released);
+        released.optionsMap().forEach((name, old) -> {
+            OptionSpec current = spec(command).optionsMap().get(name);
+            assertThat(current).as(name).isNotNull();
+            String value = isDuration(current) ? "1s" : SAMPLES.getOrDefault(name, "1");
+            for (String word : abbreviations(name)) {
+                String[] arguments = old.arity().max() == 0 ? new String[] {word} : new String[] {word, value};
+                ParseResult before = releasedParser.parseArgs(arguments);
+                if (word.equals(name) || (before.errors().isEmpty() && before.hasMatchedOption(old))) {
+                    assertThat(parse(command, arguments).matchedOptions())
+                            .as(word)
+                            .contains(current);
+                    assertThat(parse(command, String.join("=", arguments)).matchedOptions())
+                            .as(word)
+                            .contains(current);
+                }
+            }
+        });
+    }
+
+    /** Returns every way to shorten or omit the words of a name, such as --s-t for --session-timeout. */
+    private static Set<String> abbreviations(String name) {
+        Set<String> all = new TreeSet<>();
+        for (String part : name.split("(?<=\\w)(?=-)", -1)) {
+            List<String> heads = all.isEmpty() ? List.of("") : List.copyOf(all);
+            for (int end = part.lastIndexOf('-') + 2; end <= part.length(); end++) {
+                for (String head : heads) {
+                    all.add(head + part.substring(0, end));
+                }
+            }
+        }
+        return all;
+    }
+
+    @Test
+    void helpLauncherAndManual_listEveryCommandInTheSameGroups() throws IOException {
+        CommandLine root = Main.commandLine();
+        String help = root.getUsageMessage(CommandLine.Help.Ansi.OFF);
+        List<String> outline = outline(between(help, "Commands:", "Examples:"), "(\\S.*):|  (\\w+) .*");
+        assertThat(outline)
+                .startsWith("Get started")
+                .containsOnlyOnceElementsOf(root.getSubcommands().keySet());
+
+        String launcher = Files.readString(Path.of("../bin/matriarch"));
+        assertThat(outline(between(launcher, "<< 'END'", "\nEND"), "(\\S.*):|  (\\w+) .*"))
+                .isEqualTo(outline);
+
+        // An installation has no sources or benchmarks.
+        String manual = Files.readString(Path.of("../dist/debian/files/matriarch.1"));
+        assertThat(outline(between(manual, ".SH COMMANDS", ".SH"), "\\.SS (.*)|\\.B (\\w+)"))
+                .isEqualTo(outline.stream()
+                        .filter(entry -> !entry.matches("bench|soak"))
+                        .map(entry -> entry.equals("build") ? "prepare" : entry)
+                        .toList());
+    }
+
+    private static String between(String text, String start, String end) {
+        int from = text.indexOf(start) + start.length();
+        return text.substring(from, text.indexOf(end, from));
+    }
+
+    private static List<String> outline(String text, String headingOrCommand) {
+        return text.lines()
+                .filter(line -> line.matches(headingOrCommand))
+                .map(line -> line.replaceFirst(headingOrCommand, "$1$2"))
+                .toList();
+    }
+}
