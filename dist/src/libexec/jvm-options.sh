@@ -59,6 +59,8 @@ if [ "$major" -ge 25 ]; then
     writes=-XX:AOTCacheOutput
     reads=-XX:AOTCache
     headers=-XX:+UseCompactObjectHeaders
+    # Without this option, the JVM prints four warnings when JLine or Netty loads its native library. It must also match the cache.
+    headers="$headers --enable-native-access=ALL-UNNAMED"
     learning=$headers
     sharing="-Xlog:aot=off -Xlog:cds=off"
     busy_seconds=2
