@@ -6,4 +6,10 @@ ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 # Without a zoo.cfg, the caller passes the directories as arguments.
 data=$(zoo_value dataDir)
 log=$(zoo_value dataLogDir)
+# Compat: "-n 3" can be one argument.
+set -f
+# shellcheck disable=SC2048,SC2086
+case ${1:-} in -n* | '') set -- $* ;; esac
+ZOO_LOG_FILE=zookeeper-${USER:-}-cleanup-${HOSTNAME:-$(uname -n)}.log
+export JVMFLAGS ZOO_LOG_DIR ZOO_LOG_FILE
 MATRIARCH_MAIN=org.apache.zookeeper.server.PurgeTxnLog exec "$ZOOBINDIR/matriarch" tool ${log:+"$log"} ${data:+"$data"} "$@"

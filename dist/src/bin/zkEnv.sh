@@ -16,16 +16,21 @@ if [ "${1:-}" = --config ] && [ $# -gt 1 ]; then
     shift 2
 fi
 if [ -z "${ZOOCFGDIR:-}" ]; then
-    ZOOCFGDIR=$ZOOKEEPER_PREFIX/conf
-    [ -e "$ZOOCFGDIR" ] || ZOOCFGDIR=$ZOOKEEPER_PREFIX/etc/zookeeper
+    ZOOCFGDIR=$ZOOBINDIR/../conf
+    [ -e "$ZOOCFGDIR" ] || ZOOCFGDIR=$ZOOBINDIR/../etc/zookeeper
 fi
 # shellcheck disable=SC1091
 if [ -f "$ZOOCFGDIR/zookeeper-env.sh" ]; then . "$ZOOCFGDIR/zookeeper-env.sh"; fi
 ZOOCFG=$ZOOCFGDIR/${ZOOCFG:-zoo.cfg}
 # shellcheck disable=SC1091
 if [ -f "$ZOOCFGDIR/java.env" ]; then . "$ZOOCFGDIR/java.env"; fi
-ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}
+ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOBINDIR/../logs}
 
+# Compat: an outdated JAVA_HOME is not an error.
+if [ -n "${JAVA_HOME:-}" ] && [ ! -x "$JAVA_HOME/bin/java" ] && command -v java > /dev/null; then
+    echo "JAVA_HOME is $JAVA_HOME, which has no bin/java; using the java in PATH" >&2
+    unset JAVA_HOME
+fi
 # bin/matriarch selects the same java and validates it.
 if [ -n "${JAVA_HOME:-}" ]; then JAVA=$JAVA_HOME/bin/java; else JAVA=java; fi
 export JAVA_HOME JAVA
@@ -57,4 +62,8 @@ CLIENT_JVMFLAGS="$zoo_word ${CLIENT_JVMFLAGS:-}"
 export SERVER_JVMFLAGS CLIENT_JVMFLAGS
 
 # zoo_value KEY [FILE]: prints the value of KEY, a regular expression, from FILE or zoo.cfg.
-zoo_value() { sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "${2:-$ZOOCFG}" 2> /dev/null | tail -n 1 | sed 's/[[:space:]]*$//'; }
+# As in any properties file, the separator is '=', ':' or whitespace, and a backslash escapes punctuation.
+zoo_value() {
+    sed -nE "s/^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]])[[:space:]]*//p" "${2:-$ZOOCFG}" 2> /dev/null |
+        sed -n '$ { s/[[:space:]]*$//; s/\\\([^[:alnum:]]\)/\1/g; p; }'
+}

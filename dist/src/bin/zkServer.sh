@@ -3,72 +3,122 @@
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 
-usage() {
-    echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd} [zoo.cfg]" >&2
-    exit 1
-}
-case ${1:-} in
-    start | start-foreground | stop | restart | status | print-cmd) ;;
-    version) MATRIARCH_MAIN=org.apache.zookeeper.version.VersionInfoMain exec "$ZOOBINDIR/matriarch" version ;;
-    *) usage ;;
-esac
-
 # --- configuration -----------------------------------------------------------------------------------------------------
 case ${2:-} in
     '') ;;
     */*) ZOOCFG=$2 ;;
     *) ZOOCFG=$ZOOCFGDIR/$2 ;;
 esac
-echo "Using config: $ZOOCFG" >&2
-if [ ! -r "$ZOOCFG" ]; then
-    echo "$0: cannot read $ZOOCFG; specify a zoo.cfg after '$1', or its directory with --config" >&2
-    exit 2
-fi
+
+print_settings() {
+    if [ "${JMXDISABLE:-false}" != false ]; then
+        echo "JMX disabled by user request"
+    else
+        echo "ZooKeeper JMX enabled by default"
+        [ -z "${JMXPORT:-}" ] || printf 'ZooKeeper remote JMX %s set to %s\n' Port "$JMXPORT" authenticate "${JMXAUTH:-false}" \
+            ssl "${JMXSSL:-false}" log4j "${JMXLOG4J:-true}" ${JMXHOSTNAME:+Hostname "$JMXHOSTNAME"}
+    fi
+    echo "Using config: $ZOOCFG"
+} >&2
+print_settings
+[ -r "$ZOOCFG" ] || echo "$0: cannot read $ZOOCFG; specify a zoo.cfg after the command, or its directory with --config" >&2
 
 data=$(zoo_value dataDir)
 log=$(zoo_value dataLogDir)
 pid_file=${ZOOPIDFILE:-$data/zookeeper_server.pid}
-name=zookeeper-${USER:-$(id -un)}-server-$(uname -n)
+name=zookeeper-${USER:-}-server-${HOSTNAME:-$(uname -n)}
 output=$ZOO_LOG_DIR/$name.out
 ZOO_LOG_FILE=${ZOO_LOG_FILE:-$name.log}
 export ZOO_LOG_DIR ZOO_LOG_FILE
+
+# require_directory KIND DIRECTORY
+require_directory() {
+    [ -d "$2/version-2" ] && return
+    echo "ZooKeeper $1 directory is missing at $2 fix the path or run initialize"
+    exit 1
+}
+
+# Sets port and host from this server's line: server.N=host:2888:3888:participant;[host:]port
+find_member_port() {
+    sid=$(tr -d '[:space:]' 2> /dev/null < "$data/myid")
+    case $sid in '' | *[!0-9]*)
+        echo "myid could not be determined, will not able to locate clientPort in the server configs."
+        return
+        ;;
+    esac
+    client=$(zoo_value "server\.$sid")
+    if [ "$client" = "${client##*;}" ]; then
+        echo "Client port not found in static config file. Looking in dynamic config file."
+        client=$(zoo_value "server\.$sid" "$(zoo_value dynamicConfigFile)")
+    fi
+    if [ "$client" = "${client##*;}" ]; then
+        echo "Client port not found in the server configs"
+        return
+    fi
+    client=${client##*;}
+    port=${client##*:}
+    [ "$port" = "$client" ] || host=${client%:*}
+}
 
 # Sets port, host and ssl to the configured client endpoint.
 find_client_port() {
     ssl=false
     host=$(zoo_value clientPortAddress)
     port=$(zoo_value clientPort)
+    [ -n "$port" ] || find_member_port
     if [ -z "$port" ]; then
-        # server.N=host:2888:3888:participant;[host:]port
-        sid=$(cat "$data/myid" 2> /dev/null)
-        client=$(zoo_value "server\.$sid")
-        case $client in
-            *\;*) ;;
-            *) client=$(zoo_value "server\.$sid" "$(zoo_value dynamicConfigFile)") ;;
-        esac
-        case $client in
-            *\;*)
-                client=${client##*;}
-                port=${client##*:}
-                [ "$port" = "$client" ] || host=${client%:*}
-                ;;
-        esac
-    fi
-    if [ -z "$port" ]; then
+        echo "Client port not found. Looking for secureClientPort in the static config."
         port=$(zoo_value secureClientPort)
         host=$(zoo_value secureClientPortAddress)
         ssl=true
     fi
     host=${host#\[}
     host=${host%\]}
-    case $host in '' | 0.0.0.0 | ::) host=localhost ;; esac
+    host=${host:-localhost}
 }
 
-# Checks that a pid belongs to a server. After a reboot, another program may have the pid from the pid file.
+# --- the process -------------------------------------------------------------------------------------------------------
+# Checks that a pid belongs to a server, of any user. After a reboot, another program may have the pid from the pid file.
 is_server() {
-    kill -0 "$1" 2> /dev/null && { [ ! -r "/proc/$1/cmdline" ] || grep -q 'QuorumPeerMain\|matriarch' "/proc/$1/cmdline"; }
+    case $1 in '' | 0 | *[!0-9]*) return 1 ;; esac
+    if [ -r "/proc/$1/cmdline" ]; then
+        grep -qs 'QuorumPeerMain\|ZooKeeperServerMain\|matriarch' "/proc/$1/cmdline"
+    else
+        kill -0 "$1" 2> /dev/null || ps -p "$1" > /dev/null 2>&1
+    fi
 }
-is_running() { [ -s "$pid_file" ] && is_server "$(cat "$pid_file")"; }
+read_pid() { tr -d '[:space:]' 2> /dev/null < "$1"; }
+is_running() { is_server "$(read_pid "$pid_file")"; }
+
+# Deviation: a relative dataDir or ZOOPIDFILE refers to the working directory of the server that runs with this zoo.cfg. Otherwise
+# "stop" would miss that server, and "restart" would start an empty one.
+enter_server_directory() {
+    case $data in
+        /*) case $pid_file in /*) return ;; esac ;;
+        # Members can share one zoo.cfg, each in its own directory.
+        *) [ ! -f "$data/myid" ] || return ;;
+    esac
+    case $pid_file in /*) ;; *) ! is_running || return ;; esac
+    found=
+    # shellcheck disable=SC2013,SC3013
+    for process in $(grep -ls QuorumPeerMain /proc/[0-9]*/cmdline); do
+        process=${process%/*}
+        config=$(tr '\0' '\n' 2> /dev/null < "$process/cmdline" | tail -n 1)
+        [ "$(as_seen_by "$process" "$config")" -ef "$ZOOCFG" ] || continue
+        [ "$(read_pid "$(as_seen_by "$process" "$pid_file")")" = "${process##*/}" ] || continue
+        if [ -n "$found" ]; then
+            echo "$0: the servers in $found and $(readlink "$process/cwd") both use $ZOOCFG; run this in a server's directory" >&2
+            exit 1
+        fi
+        found=$(readlink "$process/cwd")
+    done
+    [ -n "$found" ] && [ "$found" != "$(pwd -P)" ] || return
+    case $ZOOCFG in /*) ;; *) ZOOCFG=$PWD/$ZOOCFG ;; esac
+    case $MATRIARCH_CLASSPATH in /*) ;; *) MATRIARCH_CLASSPATH=$PWD/$MATRIARCH_CLASSPATH ;; esac
+    cd "$found" || exit 1
+}
+# as_seen_by /proc/PID PATH
+as_seen_by() { case $2 in /*) printf %s "$1/root$2" ;; *) printf %s "$1/cwd/$2" ;; esac; }
 
 # --- the JVM -----------------------------------------------------------------------------------------------------------
 # add_property NAME VALUE [DEFAULT]: appends a system property to flags, unless it has no value.
@@ -81,30 +131,17 @@ add_property() {
 set_flags() {
     flags=
     add_property zookeeper.root.logger "${ZOO_LOG4J_PROP:-}" "INFO,$1"
-    case ${JMXDISABLE:-false} in
-        false)
-            # Local JMX tools can attach without any option.
-            echo "ZooKeeper JMX enabled by default" >&2
-            if [ -n "${JMXPORT:-}" ]; then
-                echo "ZooKeeper remote JMX Port set to $JMXPORT" >&2
-                add_property com.sun.management.jmxremote.port "$JMXPORT"
-                add_property com.sun.management.jmxremote.ssl "${JMXSSL:-}" false
-                add_property com.sun.management.jmxremote.authenticate "${JMXAUTH:-}" false
-                add_property java.rmi.server.hostname "${JMXHOSTNAME:-}"
-            fi
-            add_property com.sun.management.jmxremote.local.only "${JMXLOCALONLY:-}"
-            ;;
-        *) echo "JMX disabled by user request" >&2 ;;
-    esac
-    if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
-        for directory in "$data" ${log:+"$log"}; do
-            if [ ! -d "$directory/version-2" ]; then
-                echo "ZooKeeper data directory is missing at $directory fix the path or run initialize"
-                exit 1
-            fi
-        done
-        add_property zookeeper.datadir.autocreate false
+    # Local JMX tools can attach without any option.
+    if [ "${JMXDISABLE:-false}" = false ]; then
+        if [ -n "${JMXPORT:-}" ]; then
+            add_property com.sun.management.jmxremote.port "$JMXPORT"
+            add_property com.sun.management.jmxremote.authenticate "${JMXAUTH:-}" false
+            add_property com.sun.management.jmxremote.ssl "${JMXSSL:-}" false
+            add_property java.rmi.server.hostname "${JMXHOSTNAME:-}"
+        fi
+        add_property com.sun.management.jmxremote.local.only "${JMXLOCALONLY:-}"
     fi
+    [ -z "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] || add_property zookeeper.datadir.autocreate false
     JVMFLAGS="$flags $SERVER_JVMFLAGS ${JVMFLAGS:-}"
     MATRIARCH_MAIN=org.apache.zookeeper.server.quorum.QuorumPeerMain
     export JVMFLAGS MATRIARCH_MAIN
@@ -129,7 +166,8 @@ start() {
         exit 1
     fi
     if [ -z "$data" ]; then
-        echo "FAILED TO START: $ZOOCFG has no dataDir"
+        echo FAILED TO START
+        [ ! -r "$ZOOCFG" ] || echo "$ZOOCFG has no dataDir" >&2
         exit 1
     fi
     mkdir -p "$ZOO_LOG_DIR" "$(dirname -- "$pid_file")" || exit 1
@@ -137,7 +175,7 @@ start() {
     MATRIARCH_STARTED=$started nohup "$ZOOBINDIR/matriarch" server "$ZOOCFG" > "$output" 2>&1 < /dev/null &
     # Do not use is_server yet: /proc/PID/cmdline is briefly empty during each exec.
     server=$!
-    if ! echo "$server" > "$pid_file"; then
+    if ! printf %s "$server" > "$pid_file"; then
         kill "$server"
         echo FAILED TO WRITE PID
         exit 1
@@ -157,14 +195,18 @@ stop() {
     printf 'Stopping zookeeper ... '
     if [ ! -f "$pid_file" ]; then
         echo "no zookeeper to stop (could not find file $pid_file)"
+        # Deviation: without the configuration, the server may well be running.
+        [ -r "$ZOOCFG" ] || [ -n "${ZOOPIDFILE:-}" ] || exit 2
         return
     fi
-    pid=$(cat "$pid_file")
-    is_running && kill "$pid"
+    if ! pid=$(read_pid "$pid_file") || { is_server "$pid" && ! kill "$pid" && is_server "$pid"; }; then
+        echo "FAILED TO STOP the process in $pid_file; run this as the server's user"
+        exit 1
+    fi
     # Wait for the exit, so that the next start finds the files unlocked. A leader first transfers leadership, which takes at most 2
     # s.
     tries=0
-    while is_running; do
+    while is_server "$pid"; do
         tries=$((tries + 1))
         if [ "$tries" -gt 300 ]; then
             echo "process $pid did not exit within 60 s"
@@ -183,8 +225,15 @@ status() {
         exit 1
     fi
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
+    case $host in 0.0.0.0 | ::) host=localhost ;; esac
+    # Compat: the server's TLS properties apply too. Its other options, such as an agent's port, would conflict with the server.
+    flags=
+    set -f
+    for word in $SERVER_JVMFLAGS; do
+        case $word in -Dzookeeper.* | -Djavax.net.* | -Djava.net.*) flags="$flags $word" ;; esac
+    done
     # By default, FourLetterWordMain offers only TLS 1.2.
-    mode=$(JVMFLAGS="-Dzookeeper.ssl.protocol=TLS $CLIENT_JVMFLAGS ${JVMFLAGS:-}" \
+    mode=$(JVMFLAGS="-Dzookeeper.ssl.protocol=TLS $flags $CLIENT_JVMFLAGS ${JVMFLAGS:-}" \
         MATRIARCH_MAIN=org.apache.zookeeper.client.FourLetterWordMain \
         "$ZOOBINDIR/matriarch" ask "$host" "$port" srvr "$ssl" 2> /dev/null | grep Mode)
     if [ -z "$mode" ]; then
@@ -195,14 +244,22 @@ status() {
     echo "$mode"
 }
 
-case $1 in
+case ${1:-} in start | stop | restart | status) enter_server_directory ;; esac
+if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] && [ "${1:-}" != stop ]; then
+    require_directory data "$data"
+    [ -z "$log" ] || require_directory txnlog "$log"
+fi
+case ${1:-} in
     start)
         set_flags ROLLINGFILE
         start
         ;;
     start-foreground)
         set_flags CONSOLE
-        exec "$ZOOBINDIR/matriarch" server "$ZOOCFG"
+        # JVM options such as -Xloggc can refer to this directory. A read-only installation runs without it.
+        mkdir -p "$ZOO_LOG_DIR" ${ZOOPIDFILE:+"$(dirname -- "$ZOOPIDFILE")"} 2> /dev/null
+        [ -n "${ZOO_NOEXEC:-}" ] || exec "$ZOOBINDIR/matriarch" server "$ZOOCFG"
+        "$ZOOBINDIR/matriarch" server "$ZOOCFG"
         ;;
     print-cmd)
         set_flags ROLLINGFILE
@@ -210,9 +267,17 @@ case $1 in
         ;;
     stop) stop ;;
     restart)
+        # Compat: each step prints the settings again.
+        print_settings
         stop
+        print_settings
         set_flags ROLLINGFILE
         start
         ;;
     status) status ;;
+    version) JVMFLAGS='' MATRIARCH_MAIN=org.apache.zookeeper.version.VersionInfoMain exec "$ZOOBINDIR/matriarch" version ;;
+    *)
+        echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2
+        exit 1
+        ;;
 esac

@@ -95,11 +95,12 @@ final class Installation {
 
     /** Waits until the server answers: on a busy machine that takes longer than its script waits. */
     void awaitServing() {
-        Awaitility.await().atMost(BOUND_SECONDS, TimeUnit.SECONDS).until(() -> ask("srvr")
+        Awaitility.await().atMost(BOUND_SECONDS, TimeUnit.SECONDS).until(() -> ask(port, "srvr")
                 .contains("Mode:"));
     }
 
-    private String ask(String word) throws IOException {
+    /** Sends a four-letter word. Returns an empty string if the port is closed. */
+    static String ask(int port, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -119,7 +120,16 @@ final class Installation {
         return builder;
     }
 
-    private static Answer run(ProcessBuilder builder) throws IOException, InterruptedException {
+    /** A JVM for a short run, ready to be started. */
+    static ProcessBuilder java(String classPath, List<String> arguments) {
+        ProcessBuilder builder = new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
+        builder.command().addAll(arguments);
+        builder.environment().keySet().removeIf(name -> name.matches(OTHERS));
+        return builder;
+    }
+
+    static Answer run(ProcessBuilder builder) throws IOException, InterruptedException {
         // Files, not pipes: a server that the script leaves behind would hold a pipe open.
         Path out = Files.createTempFile("answer", ".out");
         Path err = Files.createTempFile("answer", ".err");

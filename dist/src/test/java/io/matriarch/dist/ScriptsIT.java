@@ -1,6 +1,7 @@
 package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.dist.Installation.Answer;
 import java.io.BufferedReader;
@@ -50,11 +51,11 @@ class ScriptsIT {
     @Test
     void aServer_startsTellsItsModeAndStops() throws IOException, InterruptedException {
         assertThat(installation.run("zkServer.sh", "start"))
-                .isEqualTo(new Answer(
-                        0, "Starting zookeeper ... STARTED\n", """
-                        Using config: %s
+                .isEqualTo(new Answer(0, "Starting zookeeper ... STARTED\n", """
                         ZooKeeper JMX enabled by default
-                        """.formatted(installation.file("conf/zoo.cfg"))));
+                        Using config: %s
+                        """.formatted(
+                                installation.file("bin/../conf/zoo.cfg"))));
         String pid =
                 Files.readString(installation.file("data/zookeeper_server.pid")).strip();
         assertThat(ProcessHandle.of(Long.parseLong(pid))
@@ -94,6 +95,40 @@ class ScriptsIT {
     }
 
     @Test
+    void aRelativeDataDir_isFoundFromAnotherDirectory() throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("/proc/self/cwd")), "needs Linux");
+        Path conf = installation.file("conf/zoo.cfg");
+        Files.writeString(conf, Files.readString(conf) + "dataDir=data\n");
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        assertThat(installation.run("zkServer.sh", "start", "conf/zoo.cfg").exit())
+                .isZero();
+        assertThat(runIn(elsewhere, "start")).contains("already running");
+        assertThat(runIn(elsewhere, "restart")).contains("STOPPED", "STARTED");
+        assertThat(elsewhere).isEmptyDirectory();
+
+        Path otherMember = Files.createDirectories(directory.resolve("member/data"));
+        Files.writeString(otherMember.resolve("myid"), "2");
+        assertThat(runIn(otherMember.getParent(), "stop")).contains("no zookeeper to stop");
+
+        assertThat(runIn(elsewhere, "stop")).contains("STOPPED");
+        assertThat(Installation.ask(installation.port(), "srvr")).isEmpty();
+    }
+
+    private String runIn(Path workingDirectory, String command) throws IOException, InterruptedException {
+        return Installation.run(installation.prepared("zkServer.sh", command).directory(workingDirectory.toFile()))
+                .out();
+    }
+
+    @Test
+    void cleanup_toleratesWhatZooKeepersScriptTolerates() throws IOException, InterruptedException {
+        Files.writeString(installation.file("conf/java.env"), "JVMFLAGS=-Da=1\n");
+        Files.writeString(installation.file("conf/zoo.cfg"), "dataDir a\\:b\r\n");
+        installation.with("MATRIARCH_DRY_RUN", "yes").with("JAVA_HOME", "/nowhere");
+        installation.with("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+        assertThat(installation.run("zkCleanup.sh", "-n 3").out()).contains("'-Da=1'", "'a:b' '-n' '3'");
+    }
+
+    @Test
     void inTheForeground_itLogsToTheConsoleAndEndsAsTheSignalSays() throws IOException, InterruptedException {
         Process process = installation
                 .prepared("zkServer.sh", "start-foreground")
@@ -119,7 +154,7 @@ class ScriptsIT {
         assertThat(answer.err()).contains("ZooKeeper remote JMX Port set to 9999");
         assertThat(answer.out())
                 .contains("'-Xmx123m' '-Da=1' '-Db=2'", "'-Dzookeeper.log.dir=/x y'", "jmxremote.port=9999'")
-                .endsWith("QuorumPeerMain' '" + installation.file("conf/zoo.cfg") + "' \n");
+                .endsWith("QuorumPeerMain' '" + installation.file("bin/../conf/zoo.cfg") + "' \n");
     }
 
     @Test
@@ -191,9 +226,12 @@ class ScriptsIT {
     void whatIsWrong_isSaid() throws IOException, InterruptedException {
         assertThat(installation.run("zkServer.sh").err()).contains("Usage:", "start-foreground");
         assertThat(installation.run("zkServer.sh", "start", "other.cfg").err())
-                .contains("cannot read " + installation.file("conf/other.cfg"));
+                .contains("cannot read " + installation.file("bin/../conf/other.cfg"));
         assertThat(installation.run("matriarch", "bench").err()).contains("needs a clone of the repository");
-        assertThat(installation.with("JAVA_HOME", "/nowhere").run("zkCli.sh").err())
+        assertThat(installation
+                        .with("JAVA_HOME", "/nowhere")
+                        .run("matriarch", "version")
+                        .err())
                 .contains("JAVA_HOME is /nowhere", "Java runtime 17 or later");
     }
 
