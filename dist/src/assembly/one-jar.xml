@@ -29,6 +29,9 @@
         <exclude name="META-INF/NOTICE*"/>
         <exclude name="META-INF/license/**"/>
         <exclude name="META-INF/maven/**"/>
+        <!-- Nested classes of the originals that this module replaces. -->
+        <exclude name="org/apache/zookeeper/server/PurgeTxnLog$$*"/>
+        <exclude name="org/apache/zookeeper/server/embedded/ZooKeeperServerEmbeddedImpl$$*"/>
         <!-- ZooKeeper's snapshot tools need Snappy's native library. Omit it for platforms on which their scripts do not run. -->
         <exclude name="org/xerial/snappy/native/Windows/**"/>
         <exclude name="org/xerial/snappy/native/Linux/android-*/**"/>

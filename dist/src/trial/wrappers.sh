@@ -1,11 +1,13 @@
 #!/bin/bash
 # Uses unmodified third-party scripts to start, query and stop servers from the tarball:
-#   dist/src/trial/wrappers.sh FOLDER [apache|debian|kazoo|image|kafka]...
+#   dist/src/trial/wrappers.sh FOLDER [apache|debian|kazoo|image|kafka|hbase|solr]...
 # Tests the named wrappers, or by default all that FOLDER contains:
 #   FOLDER/apache   bin and conf of an Apache ZooKeeper
 #   FOLDER/debian   Debian's packages zookeeper, zookeeperd, python3-kazoo and python3-six, unpacked there by dpkg-deb -x
 #   FOLDER/image    docker-entrypoint.sh of the official ZooKeeper image
-#   FOLDER/kafka    bin and config of an Apache Kafka before 4.0
+#   FOLDER/kafka    bin, config and libs of an Apache Kafka before 4.0
+#   FOLDER/hbase    lib with hbase-zookeeper 2 and its dependencies
+#   FOLDER/solr     lib with solr-core 9 and its dependencies
 # Requires root on Linux. Runs with private process and network namespaces and private /etc, /usr/share, /var and /tmp, and leaves
 # no files behind.
 set -uo pipefail
@@ -17,16 +19,18 @@ declare -A needs=(
     [kazoo]=debian/usr/lib/python3/dist-packages/kazoo/testing/harness.py
     [image]=image/docker-entrypoint.sh
     [kafka]=kafka/bin/zookeeper-server-start.sh
+    [hbase]=hbase/lib
+    [solr]=solr/lib
 )
 if [ "${1:-}" != --inside ]; then
     folder=$(realpath -e -- "${1:?usage: $0 FOLDER}") || exit 2
     cd "$(dirname -- "$0")/../../.." || exit 2
     tarball=$(realpath -e dist/target/matriarch-*.tar.gz) || { echo "build it first: mvn -pl dist -am package" >&2; exit 2; }
     shift
-    [ $# -gt 0 ] || set -- apache debian kazoo image kafka
+    [ $# -gt 0 ] || set -- apache debian kazoo image kafka hbase solr
     result=2
     for name in "$@"; do
-        if [ ! -f "$folder/${needs[$name]:-$name}" ]; then
+        if [ ! -e "$folder/${needs[$name]:-$name}" ]; then
             echo "$name: skipped, there is no $folder/${needs[$name]:-$name}"
             continue
         fi
@@ -99,12 +103,15 @@ three() {
     done
     [ $leaders$followers = 12 ]
 }
+# prints TEXT COMMAND...: the command succeeds and prints the text
+prints() { timeout 200 "${@:2}" 2>&1 | tee /tmp/printed && grep -qF -- "$1" /tmp/printed; }
+replace_jars() { mkdir -p "$1" && rm -f "$1"/zookeeper-*.jar && ln -s $jar "$1/"; }
 members() { printf "server.%s=127.0.0.1:288%s:388%s;127.0.0.1:218%s\n" 1 1 1 1 2 2 2 2 3 3 3 3; }
 
 # --- ZooKeeper's scripts -----------------------------------------------------------------------------------------------
 apache() {
-    mkdir -p apache/lib
-    ln -s $jar apache/lib/
+    replace_jars apache/lib
+    rm -f apache/lib/netty-*.jar
     for i in 1 2 3; do
         mkdir -p "conf$i" "/tmp/data$i"
         cp apache/conf/logback.xml "conf$i/" 2> /dev/null
@@ -207,12 +214,73 @@ image() {
 
 # --- Kafka's scripts ---------------------------------------------------------------------------------------------------
 kafka() {
-    mkdir -p kafka/libs
-    ln -s $jar kafka/libs/
+    replace_jars kafka/libs
     step "zookeeper-server-start.sh" kafka/bin/zookeeper-server-start.sh -daemon kafka/config/zookeeper.properties
     step "it serves" within 120 is_mode 2181 standalone
+    local json='{"leader":3,"isr":[3,1,2]}'
+    step "zookeeper-shell.sh, a script" prints Created kafka/bin/zookeeper-shell.sh 127.0.0.1:2181 <<< "create /state $json"
+    step "zookeeper-shell.sh, a command" prints "$json" kafka/bin/zookeeper-shell.sh 127.0.0.1:2181 get /state
+    step "kafka-server-start.sh" kafka/bin/kafka-server-start.sh -daemon kafka/config/server.properties \
+        --override listeners=PLAINTEXT://127.0.0.1:9092
+    step "kafka-topics.sh" prints "Created topic" kafka/bin/kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --create --topic trial
+    step "its output has no log lines" test "$(kafka/bin/kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --list)" = trial
+    step "the broker logs where log4j.properties says" grep -q "KafkaServer.*started" kafka/logs/server.log
+    step "kafka-configs.sh" prints Completed kafka/bin/kafka-configs.sh --zookeeper 127.0.0.1:2181 --alter --entity-type users \
+        --entity-name trial --add-config 'SCRAM-SHA-256=[password=trial]'
     step "zookeeper-server-stop.sh" kafka/bin/zookeeper-server-stop.sh
     step "it has ended" within 30 nobody_runs
+}
+
+# --- the classes behind "hbase zookeeper", "hbase zkcli" and zookeepers.sh ---------------------------------------------
+hbase() {
+    local package=org.apache.hadoop.hbase.zookeeper quorum mode
+    local run=(java -cp "/tmp/conf:$jar:hbase/lib/*")
+    replace_jars hbase/lib
+    mkdir /tmp/conf
+    for mode in standalone leader; do
+        quorum=(hbase.zookeeper.property.standaloneEnabled "$([ $mode = leader ] && echo false || echo true)")
+        {
+            echo '<configuration>'
+            printf '<property><name>%s</name><value>%s</value></property>\n' hbase.zookeeper.quorum localhost "${quorum[@]}" \
+                hbase.zookeeper.property.dataDir "/tmp/$mode" hbase.zookeeper.property.autopurge.purgeInterval 1
+            echo '</configuration>'
+        } > /tmp/conf/hbase-site.xml
+        "${run[@]}" $package.HQuorumPeer > /tmp/hbase.log 2>&1 &
+        step "HQuorumPeer, $mode" within 60 is_mode 2181 $mode
+        step "it is Matriarch" test -e /tmp/$mode/matriarch.lock
+        step "ZKMainServer" prints "[zookeeper]" "${run[@]}" $package.ZKMainServer ls /
+        kill $!
+        wait
+    done
+    step "ZKServerTool" prints "ZK host: localhost" "${run[@]}" $package.ZKServerTool
+}
+
+# --- the classes behind "solr start -c", "solr zk" and zkcli.sh --------------------------------------------------------
+solr() {
+    local run=(java -cp "$jar:solr/lib/*" -Dsolr.install.dir=/tmp/solr)
+    replace_jars solr/lib
+    mkdir /tmp/solr
+    printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\nadmin.enableServer=false\n' > /tmp/solr/zoo.cfg
+    cat > /tmp/Embedded.java << 'END'
+public class Embedded {
+    public static void main(String[] arguments) throws Exception {
+        var server = new org.apache.solr.cloud.SolrZkServer("", null, new java.io.File("/tmp/solr/data"), "/tmp/solr", 8983);
+        server.parseConfig();
+        server.start();
+        java.nio.file.Files.readAllBytes(java.nio.file.Path.of("/tmp/stop"));
+        server.stop();
+    }
+}
+END
+    mkfifo /tmp/stop
+    timeout 300 "${run[@]}" /tmp/Embedded.java > /tmp/solr.log 2>&1 &
+    step "SolrZkServer" within 60 is_mode 9983 standalone
+    step "it is Matriarch" test -e /tmp/solr/data/matriarch.lock
+    step "solr zk mkroot" "${run[@]}" org.apache.solr.cli.SolrCLI zk mkroot /trial -z 127.0.0.1:9983
+    step "zkcli.sh put" "${run[@]}" org.apache.solr.cloud.ZkCLI -zkhost 127.0.0.1:9983 -cmd put /trial/child 1
+    step "solr zk ls" prints child "${run[@]}" org.apache.solr.cli.SolrCLI zk ls /trial -z 127.0.0.1:9983
+    timeout 10 tee /tmp/stop < /dev/null
+    step "it stops" wait $!
 }
 
 "$name"

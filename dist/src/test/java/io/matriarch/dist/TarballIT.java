@@ -89,6 +89,8 @@ class TarballIT {
             strings = {
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 "org.apache.zookeeper.ZooKeeperMain",
+                "org.apache.zookeeper.server.ZooKeeperServerMain",
+                "org.apache.zookeeper.server.embedded.ZooKeeperServerEmbeddedImpl",
                 "org.apache.zookeeper.server.PurgeTxnLog",
                 "org.apache.zookeeper.version.VersionInfoMain"
             })

@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** Copies a jar and replaces Matriarch's lambdas with generated classes. Third-party classes are not modified. */
+/** Copies a jar, replaces Matriarch's lambdas with generated classes, and applies {@link BundledServerGuard}. */
 public final class LambdaJar {
     private static final String MATRIARCH_PREFIX = "io/matriarch/";
     private static final String CLASS = ".class";
@@ -33,6 +33,7 @@ public final class LambdaJar {
                 .map(Map.Entry::getValue)
                 .toList();
         LambdaClasses.of(matriarchClasses).forEach((name, classFile) -> entries.put(name + CLASS, classFile));
+        BundledServerGuard.apply(entries);
         write(entries, Path.of(arguments[1]));
     }
 
