@@ -126,6 +126,13 @@ class BundledClassesIT {
         assertThat(missing).isEmpty();
     }
 
+    @Test
+    void commonsCli_doesNotHideTheVersionOfSolr() throws IOException {
+        try (JarFile jar = new JarFile(TARBALL_JAR)) {
+            assertThat(jar.getEntry("org/apache/commons/cli/Option.class")).isNull();
+        }
+    }
+
     private static boolean isReplaced(String name) {
         return Files.exists(Path.of("target/classes", PREFIX + name + ".class"));
     }

@@ -76,7 +76,7 @@ class ScriptsIT {
         String server = "127.0.0.1:" + installation.port();
         assertThat(installation
                         .run("zkCli.sh", "-server", server, "create", "/a", "hello")
-                        .out())
+                        .err())
                 .contains("Created /a");
         assertThat(installation.run("zkSnapShotToolkit.sh", firstSnapshot()).out())
                 .contains("ZNode Details");

@@ -88,7 +88,6 @@ class TarballIT {
     @ValueSource(
             strings = {
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                "org.apache.zookeeper.ZooKeeperMain",
                 "org.apache.zookeeper.server.ZooKeeperServerMain",
                 "org.apache.zookeeper.server.embedded.ZooKeeperServerEmbeddedImpl",
                 "org.apache.zookeeper.server.PurgeTxnLog",

@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** Copies a jar, replaces Matriarch's lambdas with generated classes, and applies {@link BundledServerGuard}. */
+/** Copies a jar, replaces Matriarch's lambdas with generated classes, and adapts the bundled ZooKeeper classes. */
 public final class LambdaJar {
     private static final String MATRIARCH_PREFIX = "io/matriarch/";
     private static final String CLASS = ".class";
@@ -34,7 +34,7 @@ public final class LambdaJar {
                 .toList();
         LambdaClasses.of(matriarchClasses).forEach((name, classFile) -> entries.put(name + CLASS, classFile));
         BundledServerGuard.apply(entries);
-        write(entries, Path.of(arguments[1]));
+        write(CommonsCliRelocation.relocated(entries), Path.of(arguments[1]));
     }
 
     /** Reads the entries in their original order, so that the manifest stays first. */
