@@ -1,13 +1,19 @@
 package io.matriarch.cli;
 
+import io.matriarch.cli.adopt.HeapLocator;
 import io.matriarch.cli.check.CheckJson;
+import io.matriarch.cli.check.CheckOptions;
 import io.matriarch.cli.check.CheckText;
+import io.matriarch.cli.check.ConfigSource;
 import io.matriarch.cli.check.ServerCheck;
+import io.matriarch.cli.check.ServerHeap;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.server.ServerProcess;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,7 +31,8 @@ import picocli.CommandLine.Spec;
                     + " effect are logged at startup. An invalid value stops the server with an error that gives the"
                     + " file, line, key and allowed values.%n",
             "--check validates the configuration without starting a server. It reports the effect of each line and of"
-                    + " each -D option in JVMFLAGS, and whether the database is readable. It opens no port and"
+                    + " each -D option in JVMFLAGS. It tests the data, the heap and the volume against the"
+                    + " limits that ZooKeeper lacks. It opens no port and"
                     + " changes no file, so it is safe while a server is running. Exit code: 0 if a server would"
                     + " start, otherwise the code that the server would exit with.%n"
         },
@@ -52,17 +59,29 @@ final class ServerCommand implements Callable<Integer> {
     @Option(names = "--json", description = "With --check: print one JSON object.")
     private boolean isJson;
 
+    @Mixin
+    private CheckOptions options = new CheckOptions();
+
+    @Mixin
+    private ConnectionOptions connection = CheckOptions.connection();
+
     @Override
     public Integer call() {
-        if (!isCheck && isJson) {
-            throw new ParameterException(spec.commandLine(), "--json requires --check");
+        var given = spec.commandLine().getParseResult().matchedOptions();
+        if (!isCheck && !given.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), given.get(0).longestName() + " requires --check");
         }
         return isCheck ? check() : ServerProcess.run(conf);
     }
 
     private int check() {
         PrintWriter out = spec.commandLine().getOut();
-        ServerCheck check = ServerCheck.of(conf);
+        ServerHeap heap = options.heap();
+        ServerCheck check = ServerCheck.of(
+                ConfigSource.of(conf),
+                heap != null ? heap : HeapLocator.forCheck(conf),
+                options.load(connection),
+                options.progress());
         if (isJson) {
             out.println(CheckJson.of(check));
             out.flush();

@@ -1,8 +1,9 @@
 package io.matriarch.server;
 
-import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.disk.ObservedLoader;
+import io.matriarch.server.internal.disk.StableLogFileSystem;
 import io.matriarch.server.internal.disk.StorageSetup;
 import io.matriarch.server.internal.host.MisplacedData;
 import io.matriarch.server.internal.host.StartupException;
@@ -52,8 +53,16 @@ public record DryStart(
 
     /** Performs the dry run, which takes as much time and memory as a real start. */
     public static DryStart of(ServerConfig config) {
-        FileSystem files = new OverlayFileSystem(new RealFileSystem());
-        DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
+        return of(config, new ObservedLoader(config, (records, heapBytes) -> {}));
+    }
+
+    /**
+     * Performs the dry run with a loader that the command-line tools inspect afterward. Not for applications.
+     *
+     * @hidden
+     */
+    public static DryStart of(ServerConfig config, ObservedLoader loader) {
+        FileSystem files = new OverlayFileSystem(new StableLogFileSystem(new RealFileSystem()));
         try {
             List<String> notices = new ArrayList<>(MisplacedData.check(config));
             notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());

@@ -1,5 +1,7 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.check.CheckOptions;
+import io.matriarch.cli.contact.ConnectionOptions;
 import java.io.PrintWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,7 +26,8 @@ import picocli.CommandLine.Spec;
                     + " environment file for the official ZooKeeper image. JVM options are read from the running"
                     + " process, or else from java.env, zookeeper-env.sh, /etc/default/zookeeper and the systemd"
                     + " unit. The command loads the whole database, which takes as much time and memory as starting a"
-                    + " server. It changes no files and does not use the network, so ZooKeeper can keep running.%n",
+                    + " server. It tests the data, the server's heap and the volume against the limits that ZooKeeper lacks."
+                    + " It changes no files, so ZooKeeper can keep running.%n",
             "Run it on each server, as the user who owns the data or as root. Exit codes: 0 ready to migrate, 1 a"
                     + " problem blocks the migration, 2 no installation found.%n"
         },
@@ -44,6 +48,12 @@ public final class AdoptCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
+
+    @Mixin
+    private CheckOptions options = new CheckOptions();
+
+    @Mixin
+    private ConnectionOptions connection = CheckOptions.connection();
 
     /** Creates a command that inspects this machine. */
     public AdoptCommand() {
@@ -76,7 +86,8 @@ public final class AdoptCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Adoption adoption;
         try {
-            adoption = Adoption.of(directory, root, script);
+            adoption =
+                    Adoption.of(directory, root, script, options.heap(), options.load(connection), options.progress());
         } catch (NoInstallationException e) {
             spec.commandLine().getErr().println("matriarch adopt: " + e.getMessage());
             return ExitCode.USAGE;

@@ -1,16 +1,22 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.check.ClientLoad;
+import io.matriarch.cli.check.ConfigSource;
+import io.matriarch.cli.check.LimitResult;
+import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.check.ServerCheck;
+import io.matriarch.cli.check.ServerHeap;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.DryStart;
-import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.certificate.HostnameForecast;
+import io.matriarch.server.config.internal.Restriction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,16 +48,43 @@ record Adoption(
      *
      * @param root the directory under which system files such as /etc and /proc are looked up
      * @param script Matriarch's zkServer.sh; null if it is not installed
+     * @param heap the heap that Matriarch will have; null for that of the installation
      */
-    static Adoption of(Path directory, Path root, @Nullable Path script) throws NoInstallationException {
+    static Adoption of(
+            Path directory,
+            Path root,
+            @Nullable Path script,
+            @Nullable ServerHeap heap,
+            ClientLoad load,
+            Progress progress)
+            throws NoInstallationException {
         Installation installation = Installation.in(directory);
         Path zooCfg = installation.zooCfg();
-        SystemSetup around = SystemSetup.of(root, zooCfg);
+        SystemSetup around = SystemSetup.of(
+                root, zooCfg, Stream.ofNullable(installation.environment()).toList());
         RunningServer running = RunningServer.of(root.resolve("proc"), zooCfg);
         Map<String, String> properties = optionsOf(running, around).properties();
-        ServerCheck check = ServerCheck.of(ConfigCheck.of(zooCfg, properties, installation.unwritten()));
+        if (heap != null) {
+            optionsOf(running, around).resize(heap.bytes());
+        }
+        Map<String, String> unwritten = new HashMap<>();
+        installation.unwritten().forEach((path, text) -> unwritten.put(path.toString(), text));
+        ServerCheck check = ServerCheck.of(
+                new ConfigSource(zooCfg.toString(), properties, unwritten),
+                heap != null ? heap : HeapLocator.forAdoption(running, around),
+                load,
+                progress);
+        Release release = release(installation, running, root);
+        if (release != null
+                && !check.config().config().map(ServerConfig::isStandalone).orElse(false)) {
+            check = check.with(
+                    Restriction.PEER_RELEASE,
+                    LimitResult.ifAny(
+                            Status.EXCEEDED,
+                            Stream.ofNullable(release.obstacle()).toList()));
+        }
         StoredFiles files = check.config().config().map(StoredFiles::of).orElse(null);
-        return new Adoption(installation, around, running, release(installation, running, root), check, script, files);
+        return new Adoption(installation, around, running, release, check, script, files);
     }
 
     private static JvmOptions optionsOf(@Nullable RunningServer running, SystemSetup around) {
@@ -83,27 +116,14 @@ record Adoption(
 
     /** Returns the problems that block the migration, each with its fix. */
     List<String> obstacles() {
-        List<String> obstacles = new ArrayList<>();
-        ServerConfig config = check.config().config().orElse(null);
-        boolean isAlone = config != null && config.isStandalone();
-        if (release != null && !isAlone && release.obstacle() != null) {
-            obstacles.add(release.obstacle());
-        }
-        obstacles.addAll(check.obstacles());
-        obstacles.addAll(mismatches(true));
-        return obstacles;
-    }
-
-    private List<String> mismatches(boolean isCertain) {
-        return check.mismatches().stream()
-                .filter(each -> each.isCertain() == isCertain)
-                .map(HostnameForecast.Mismatch::description)
+        return Stream.concat(check.obstacles().stream(), check.findings(Status.EXCEEDED).stream())
                 .toList();
     }
 
     /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     List<String> differences() {
-        List<String> differences = new ArrayList<>(mismatches(false));
+        List<String> differences = new ArrayList<>(check.findings(Status.WARNING));
+        differences.addAll(check.load().errors());
         for (String job : around.cronJobs()) {
             differences.add(job + " is a cron job that purges ZooKeeper's files; remove it and set"
                     + " autopurge.purgeInterval=24 in zoo.cfg, which both ZooKeeper and Matriarch support");

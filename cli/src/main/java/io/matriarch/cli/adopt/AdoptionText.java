@@ -112,7 +112,8 @@ final class AdoptionText {
             told.forEach(text::sentence);
             settings.forEach(text::finding);
         }
-        text.title("All other settings behave the same. For details on each setting, run:");
+        text.limits(check);
+        text.title("For the effect of each setting, run:");
         out.println("  matriarch server --check " + adoption.installation().zooCfg());
     }
 

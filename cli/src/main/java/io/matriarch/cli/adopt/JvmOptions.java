@@ -1,11 +1,13 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.check.ServerHeap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A server's JVM options, collected from its process or its startup files. The last value of an option wins. */
 final class JvmOptions {
@@ -14,10 +16,15 @@ final class JvmOptions {
             "(?<![\\w./-])-(?:D([\\w.-]+)(?:=(\"[^\"]*\"|'[^']*'|[^\\s\"']*))?|(X[^\\s\"']+|javaagent:[^\\s\"']+))");
 
     /** ZooKeeper's scripts turn this variable into {@code -Xmx}. */
-    private static final Pattern HEAP = Pattern.compile("\\bZK_SERVER_HEAP=[\"']?(\\d+)");
+    private static final Pattern HEAP = Pattern.compile("\\bZK_SERVER_HEAP=[\"']?(\\d+)([mMgG]?)");
+
+    private static final String MAX_HEAP = "-XX:MaxHeapSize=";
 
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final List<String> others = new ArrayList<>();
+
+    /** The scripts put this before all other options, wherever the variable is set. */
+    private @Nullable String scriptHeap;
 
     /** Adds one command-line argument of a running process. */
     void addArgument(String argument) {
@@ -44,7 +51,7 @@ final class JvmOptions {
         }
         Matcher heap = HEAP.matcher(line);
         if (heap.find()) {
-            others.add("-Xmx" + heap.group(1) + "m");
+            scriptHeap = "-Xmx" + heap.group(1) + (heap.group(2).isEmpty() ? "m" : heap.group(2));
         }
     }
 
@@ -56,8 +63,29 @@ final class JvmOptions {
     /** Returns the last {@code -Xms} and {@code -Xmx} options, which also suit Matriarch. */
     List<String> heap() {
         Map<String, String> sizes = new LinkedHashMap<>();
-        others.stream().filter(JvmOptions::isHeap).forEach(option -> sizes.put(option.substring(0, 4), option));
+        if (scriptHeap != null) {
+            sizes.put("-Xmx", scriptHeap);
+        }
+        others.stream()
+                .filter(JvmOptions::isHeap)
+                .map(option -> option.replace(MAX_HEAP, "-Xmx"))
+                .forEach(option -> sizes.put(option.substring(0, 4), option));
         return List.copyOf(sizes.values());
+    }
+
+    /** Replaces the heap options. The initial size is dropped, because it could exceed the new maximum. */
+    void resize(long heapBytes) {
+        others.removeIf(JvmOptions::isHeap);
+        others.add("-Xmx" + (heapBytes >> 20) + "m");
+    }
+
+    /** Returns the maximum heap size; 0 if it is not set, or is set by a shell expression. */
+    long maxHeapBytes() {
+        return heap().stream()
+                .filter(option -> option.startsWith("-Xmx"))
+                .mapToLong(option -> ServerHeap.parse(option.substring(4)))
+                .findFirst()
+                .orElse(0);
     }
 
     /** Returns the other {@code -X} options and Java agents. These are specific to ZooKeeper and its Java version. */
@@ -66,6 +94,6 @@ final class JvmOptions {
     }
 
     private static boolean isHeap(String option) {
-        return option.startsWith("-Xmx") || option.startsWith("-Xms");
+        return option.startsWith("-Xmx") || option.startsWith("-Xms") || option.startsWith(MAX_HEAP);
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.election.HostPort;
@@ -47,6 +48,10 @@ final class MigrationSteps {
             steps.add(new Step(
                     "Check that the ensemble keeps its quorum without this server.",
                     withServers("matriarch ensemble safe-to-stop " + config.self())));
+        }
+        if (adoption.check().heap().source().equals(ServerHeap.OPTION)) {
+            steps.add(new Step(
+                    "Set " + String.join(" ", adoption.options().heap()) + " in the server's JVM options.", null));
         }
         steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
         steps.add(startMatriarch());

@@ -45,8 +45,8 @@ record SystemSetup(
             "var/spool/cron/crontabs");
     private static final Pattern LOG_FILE = Pattern.compile("(log4j2?|logback).*\\.(properties|xml)");
 
-    /** Inspects the directory of {@code zooCfg} and the system files under {@code root}. */
-    static SystemSetup of(Path root, Path zooCfg) {
+    /** Inspects the directory of {@code zooCfg} and the system files under {@code root}. Options in {@code moreFiles} take precedence. */
+    static SystemSetup of(Path root, Path zooCfg, List<Path> moreFiles) {
         Path conf = zooCfg.toAbsolutePath().getParent();
         List<Path> readByScripts = new ArrayList<>(List.of(
                 conf.resolve("zookeeper-env.sh"),
@@ -59,6 +59,7 @@ record SystemSetup(
             readByScripts.add(unit);
             TextFile.entries(unit.resolveSibling(unit.getFileName() + ".d")).forEach(readByScripts::add);
         }
+        readByScripts.addAll(moreFiles);
         JvmOptions options = new JvmOptions();
         List<Path> optionFiles = new ArrayList<>();
         for (Path file : readByScripts) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import java.io.UncheckedIOException;
@@ -64,6 +65,14 @@ public final class CheckJson {
                     "dataLogDir",
                     config.dataLogDir().toAbsolutePath().normalize().toString());
         });
+        root.putObject("heap")
+                .put("bytes", check.heap().bytes())
+                .put("source", check.heap().source());
+        ArrayNode limits = root.putArray("limits");
+        check.limits().forEach((restriction, result) -> {
+            ObjectNode node = limits.addObject().put("id", restriction.id()).put("status", nameOf(result.status()));
+            strings(node.put("used", result.used()).put("limit", result.limit()).putArray("details"), result.details());
+        });
         DryStart.Database database = start == null ? null : start.database();
         if (database != null) {
             root.putObject("database")
@@ -78,6 +87,10 @@ public final class CheckJson {
     /** Appends {@code texts} to {@code array}. */
     public static void strings(ArrayNode array, List<String> texts) {
         texts.forEach(array::add);
+    }
+
+    static String nameOf(Status status) {
+        return status.name().toLowerCase(Locale.ROOT);
     }
 
     private static void setting(ObjectNode node, ConfigLine line) {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.server.DryStart;
@@ -8,6 +9,7 @@ import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.ServerConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,6 +39,7 @@ public final class CheckText {
         table("In effect:", check.settings(Effect.USED));
         table("Defaults:", check.config().defaults());
         places(check);
+        limits(check);
         out.flush();
     }
 
@@ -53,19 +56,22 @@ public final class CheckText {
                 : "server " + config.self() + " of an ensemble of "
                         + config.members().size();
         wrapped("", "The server would start with " + file + ": " + who + ".");
+        if (!check.findings(Status.EXCEEDED).isEmpty()) {
+            wrapped("", "It would reject work that ZooKeeper accepts. See the warnings.");
+        }
     }
 
     private void findings(ServerCheck check) {
         DryStart start = check.start();
-        String refusal = start == null ? null : start.refusal();
+
         List<ConfigLine> refused = check.settings(Effect.REFUSED);
-        if (!refused.isEmpty() || !check.config().problems().isEmpty() || refusal != null) {
+        if (!refused.isEmpty()
+                || !check.config().problems().isEmpty()
+                || !check.startErrors().isEmpty()) {
             title("Errors:");
             refused.forEach(this::finding);
             check.config().problems().forEach(this::sentence);
-            if (refusal != null) {
-                sentence(refusal);
-            }
+            check.startErrors().forEach(this::sentence);
         }
         List<ConfigLine> doubtful = check.settings(Effect.DOUBTFUL);
         List<String> notices = start == null ? List.of() : start.notices();
@@ -96,6 +102,31 @@ public final class CheckText {
                 check.start() == null ? null : check.start().database();
         if (database != null) {
             beside("database", sizeOf(database));
+        }
+    }
+
+    /** Prints the result for every restriction. The caller has printed the details of the problems. */
+    public void limits(ServerCheck check) {
+        title("Limits that ZooKeeper lacks (docs/compatibility.md#limits-and-refusals):");
+        beside("server heap", check.heap().toString());
+        for (Status status : Status.values()) {
+            List<String> ids = new ArrayList<>();
+            check.limits().forEach((restriction, result) -> {
+                if (result.status() != status) {
+                    return;
+                }
+                if (result.details().isEmpty() || (status != Status.PASSED && status != Status.UNKNOWN)) {
+                    ids.add(restriction.id());
+                } else {
+                    beside(restriction.id(), CheckJson.nameOf(status) + "; " + String.join("; ", result.details()));
+                }
+            });
+            if (!ids.isEmpty()) {
+                beside(status == Status.UNKNOWN ? "not tested" : CheckJson.nameOf(status), String.join(", ", ids));
+            }
+        }
+        if (check.start() != null && check.load().equals(ClientLoad.UNKNOWN)) {
+            sentence("Add --servers to measure the connections and watches of running servers.");
         }
     }
 

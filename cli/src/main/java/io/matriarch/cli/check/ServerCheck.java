@@ -1,5 +1,7 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ConfigCheck;
@@ -8,11 +10,18 @@ import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.server.internal.certificate.HostnameForecast;
+import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.wire.election.HostPort;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +29,16 @@ import org.jspecify.annotations.Nullable;
  * The result of checking whether a server would start, without starting it.
  * @param config the result of reading the configuration
  * @param start the result of loading the certificates and the database; null if the configuration is invalid
- * @param mismatches the certificates that would fail host name verification between servers; they do not prevent startup
+ * @param heap the heap from which the limits were computed
+ * @param load the load of the running servers
+ * @param limits the result for every restriction, in the order of their declaration
  */
-public record ServerCheck(ConfigCheck config, @Nullable DryStart start, List<HostnameForecast.Mismatch> mismatches) {
+public record ServerCheck(
+        ConfigCheck config,
+        @Nullable DryStart start,
+        ServerHeap heap,
+        ClientLoad load,
+        Map<Restriction, LimitResult> limits) {
     /**
      * A port that the server listens on.
      * @param address the host and port; the host is 0.0.0.0 for all addresses
@@ -32,36 +48,82 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start, List<Hos
 
     /** Checks {@code zooCfg} with the system properties and environment of this process. */
     public static ServerCheck of(Path zooCfg) {
-        return of(ConfigCheck.of(zooCfg));
+        return of(
+                ConfigSource.of(zooCfg),
+                ServerHeap.ofThisProcess(),
+                ClientLoad.UNKNOWN,
+                new Progress(new PrintWriter(Writer.nullWriter()), false));
     }
 
-    /** Checks a configuration that has already been read. */
-    public static ServerCheck of(ConfigCheck config) {
-        return new ServerCheck(
+    /** Checks a server with this configuration, heap and load. */
+    public static ServerCheck of(ConfigSource source, ServerHeap heap, ClientLoad load, Progress progress) {
+        ConfigCheck read = source.read();
+        ServerConfig config = read.config().orElse(null);
+        if (config == null) {
+            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(read, each)));
+        }
+        TrialLoad trial = TrialLoad.of(
+                source,
                 config,
-                config.config().map(DryStart::of).orElse(null),
-                config.config().map(HostnameForecast::of).orElse(List.of()));
+                heap,
+                records -> progress.show(() -> "Loading the database: " + records + " znodes and transactions"));
+        progress.clear();
+        LimitChecks checks = new LimitChecks(config, trial, heap, load, HostnameForecast.of(config));
+        return new ServerCheck(read, trial.start(), heap, load, testAll(checks::test));
+    }
+
+    private static Map<Restriction, LimitResult> testAll(Function<Restriction, LimitResult> test) {
+        Map<Restriction, LimitResult> results = new EnumMap<>(Restriction.class);
+        for (Restriction restriction : Restriction.values()) {
+            results.put(restriction, test.apply(restriction));
+        }
+        return results;
+    }
+
+    /** Returns a copy with a result that the caller has determined. */
+    public ServerCheck with(Restriction restriction, LimitResult result) {
+        return new ServerCheck(
+                config, start, heap, load, testAll(each -> each == restriction ? result : limits.get(each)));
+    }
+
+    /** Returns the details of the results with this status, each followed by the ID of its restriction. */
+    public List<String> findings(Status status) {
+        List<String> findings = new ArrayList<>();
+        limits.forEach((restriction, result) -> {
+            if (result.status() == status) {
+                result.details().forEach(detail -> findings.add(detail + " [" + restriction.id() + "]"));
+            }
+        });
+        return findings;
+    }
+
+    /** Returns the errors that prevent startup with a valid configuration. */
+    List<String> startErrors() {
+        LimitResult volume = limits.get(Restriction.VOLUME);
+        return Stream.concat(
+                        Stream.ofNullable(start == null ? null : start.refusal()),
+                        volume.status() == Status.REFUSED ? volume.details().stream() : Stream.empty())
+                .toList();
     }
 
     /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
     public int exitCode() {
-        return start == null ? config.exitCode() : start.exitCode();
+        int exitCode = start == null ? config.exitCode() : start.exitCode();
+        return exitCode == 0 && !startErrors().isEmpty() ? StopReason.EXIT_STORAGE : exitCode;
     }
 
     /** Returns every error that prevents startup, with its file and line if it has one. */
     public List<String> obstacles() {
         List<String> obstacles = new ArrayList<>(config.problems());
         settings(Effect.REFUSED).forEach(line -> obstacles.add(placeOf(line) + line.key() + ": " + line.meaning()));
-        if (start != null && start.refusal() != null) {
-            obstacles.add(start.refusal());
-        }
+        obstacles.addAll(startErrors());
         return obstacles;
     }
 
     /** Returns the warnings that belong to no line of the configuration. */
     public List<String> warnings() {
-        return Stream.concat(
-                        mismatches.stream().map(HostnameForecast.Mismatch::description), config.warnings().stream())
+        return Stream.of(findings(Status.EXCEEDED), findings(Status.WARNING), load.errors(), config.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 

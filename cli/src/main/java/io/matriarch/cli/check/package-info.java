@@ -1,7 +1,8 @@
 /**
- * Implements {@code server --check}, which explains how a server would interpret a zoo.cfg without starting it.
+ * Implements {@code server --check}, which explains how a server would interpret a zoo.cfg without starting it. It also tests the
+ * limits and refusals in docs/compatibility.md.
  *
- * <p>May use: server with its config, cli.terminal.
+ * <p>May use: wire, core, storage, server, cli.contact, cli.terminal.
  */
 @NullMarked
 package io.matriarch.cli.check;

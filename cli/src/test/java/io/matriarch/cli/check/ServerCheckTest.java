@@ -147,7 +147,7 @@ class ServerCheckTest {
     @ValueSource(
             strings = {
                 "authProvider.1=com.example.Missing",
-                "snapCount=100 000",
+                "maxClientCnxns=100 000",
                 "electionAlg=4",
                 "localSessionsEnabled=yes",
                 "dataLogDir=\"/var/log/zk\"",

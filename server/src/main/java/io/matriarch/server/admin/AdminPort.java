@@ -1,6 +1,8 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
@@ -149,5 +151,20 @@ public final class AdminPort implements HttpHandler {
 
     private static CompletableFuture<HttpAnswer> done(HttpAnswer answer) {
         return CompletableFuture.completedFuture(answer);
+    }
+
+    /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */
+    public static @Nullable String whyRestricted(ServerConfig config, DataTree tree) {
+        AdminCaller caller = new AdminCaller(config, "127.0.0.1", true).withAddress();
+        String reason = caller.whyNotReadAll(tree);
+        if (reason == null) {
+            reason = caller.whyNotChangeAll(tree);
+        }
+        return reason == null ? null : reason + ". " + AdminCaller.REMEDY;
+    }
+
+    /** Returns the size of the largest tree that {@code restore} accepts alongside a tree of {@code treeBytes}. */
+    public static long restoreLimitBytes(long heapBytes, long treeBytes, long treeLimitBytes) {
+        return Math.max(0, Math.min(heapBytes / 3 * 2 - treeBytes, treeLimitBytes));
     }
 }

@@ -145,9 +145,10 @@ final class RestoreCommand {
 
     /** The new tree must be within every member's limit, and both trees within two thirds of this server's heap. */
     private static long heapLimitBytes(PeerInspection peer) {
-        long besideCurrentTree =
-                Runtime.getRuntime().maxMemory() / 3 * 2 - peer.tree().heapBytes();
-        return Math.max(0, Math.min(besideCurrentTree, peer.memory().treeLimitBytes()));
+        return AdminPort.restoreLimitBytes(
+                Runtime.getRuntime().maxMemory(),
+                peer.tree().heapBytes(),
+                peer.memory().treeLimitBytes());
     }
 
     /** Rejects an upload before its body is read. The HTTP decoder has validated the header. */

@@ -462,4 +462,9 @@ public final class ClientPort {
                 ? remote.getAddress().getHostAddress()
                 : String.valueOf(address);
     }
+
+    /** Returns the heap use that one connection counts toward the limit of all connections. */
+    public static int connectionHeapBytes(boolean isSecure) {
+        return ConnectedClients.heapBytesOf(isSecure);
+    }
 }

@@ -96,7 +96,11 @@ final class ConnectedClients {
     }
 
     private static int heapBytesOf(ClientLink link) {
-        return link.isSecure ? TLS_BYTES : PLAINTEXT_BYTES;
+        return heapBytesOf(link.isSecure);
+    }
+
+    static int heapBytesOf(boolean isSecure) {
+        return isSecure ? TLS_BYTES : PLAINTEXT_BYTES;
     }
 
     List<ClientLink> copy() {

@@ -6,6 +6,7 @@ import io.matriarch.core.request.SaslScheme;
 import io.matriarch.server.auth.AuthenticationScheme;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Set;
@@ -43,7 +44,9 @@ final class AuthenticationReader {
             String provider = settings.textOr(key, "").strip();
             // Compat: listing the provider explicitly enables it even if it is disabled.
             hasDigest |= provider.equals(APACHE_CLASSES + "DigestAuthenticationProvider");
+            int first = settings.problems().size();
             addProvider(key, provider);
+            settings.attribute(Restriction.PLUGIN, first);
         }
         rules = rules.withDigest(hasDigest ? algorithm() : null);
         schemes = hasDigest ? schemes : schemes.without(DIGEST);

@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.wire.election.HostPort;
 import java.net.InetAddress;
 import java.util.TreeSet;
@@ -23,13 +24,20 @@ final class ClientReader {
 
     void read() {
         values.clientAddress = address(ConfigKeys.CLIENT_PORT, ConfigKeys.CLIENT_ADDRESS);
-        values.clientTls = readTls(address(ConfigKeys.SECURE_PORT, ConfigKeys.SECURE_ADDRESS));
+        HostPort secure = secureAddress();
+        int first = settings.problems().size();
+        values.clientTls = readTls(secure);
+        settings.attribute(Restriction.SECURITY_SETUP, first);
         settings.parse(
                 ConfigKeys.LISTEN_BACKLOG,
                 ConfigKeys.MAX_CLIENT_CONNECTIONS,
                 ConfigKeys.MAX_CONNECTIONS,
                 ConfigKeys.MIN_SESSION_TIMEOUT,
                 ConfigKeys.MAX_SESSION_TIMEOUT);
+        int least = values.get(ConfigKeys.MIN_SESSION_TIMEOUT);
+        if (least == 0 || least < -1) {
+            settings.correct(ConfigKeys.MIN_SESSION_TIMEOUT, 1);
+        }
         values.sessionRules = new SessionRules(
                 settings.get(ConfigKeys.LOCAL_SESSIONS),
                 settings.get(ConfigKeys.SESSION_UPGRADES),
@@ -57,6 +65,17 @@ final class ClientReader {
         }
     }
 
+    /** Compat: in ZooKeeper, port 0 means no TLS port. With a key store, Matriarch selects a free port. */
+    private @Nullable HostPort secureAddress() {
+        HostPort secure = address(ConfigKeys.SECURE_PORT, ConfigKeys.SECURE_ADDRESS);
+        if (settings.textOr(ConfigKeys.SECURE_PORT.name(), "").equals("0")
+                && !settings.isGiven(ConfigKeys.SSL.keyStore.location)) {
+            settings.warn(ConfigKeys.SECURE_PORT, "opens no TLS port, because there is no key store");
+            return null;
+        }
+        return secure;
+    }
+
     private @Nullable HostPort address(Key<Integer> portKey, Key<String> hostKey) {
         Setting host = settings.line(hostKey);
         if (settings.has(portKey)) {
@@ -75,7 +94,8 @@ final class ClientReader {
             return null;
         }
         if (!settings.get(ConfigKeys.SSL_AUTH_PROVIDER).equals("x509")) {
-            settings.add(
+            settings.refuse(
+                    Restriction.PLUGIN,
                     ConfigKeys.SSL_AUTH_PROVIDER,
                     "must be x509 or unset: certificates are validated only against" + " ssl.trustStore");
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param warnings the warnings that belong to no line
  * @param config the resulting configuration; empty if it is invalid
  * @param exitCode the exit code with which startup would fail, or 0
+ * @param refusals the errors that belong to a row of "Limits and refusals" in docs/compatibility.md, by the ID of that row
  */
 public record ConfigCheck(
         Path file,
@@ -25,7 +26,22 @@ public record ConfigCheck(
         List<String> problems,
         List<String> warnings,
         Optional<ServerConfig> config,
-        int exitCode) {
+        int exitCode,
+        Map<String, List<String>> refusals) {
+
+    /** Creates a report without refusals. */
+    public ConfigCheck(
+            Path file,
+            List<ConfigLine> lines,
+            List<ConfigLine> options,
+            List<ConfigLine> defaults,
+            List<String> problems,
+            List<String> warnings,
+            Optional<ServerConfig> config,
+            int exitCode) {
+        this(file, lines, options, defaults, problems, warnings, config, exitCode, Map.of());
+    }
+
     /** Copies the lists. */
     public ConfigCheck {
         lines = List.copyOf(lines);
@@ -33,6 +49,7 @@ public record ConfigCheck(
         defaults = List.copyOf(defaults);
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);
+        refusals = Map.copyOf(refusals);
     }
 
     /** Checks the file as {@link ServerConfig#load} would read it in this process. */

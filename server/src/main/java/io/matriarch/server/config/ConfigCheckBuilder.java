@@ -66,7 +66,8 @@ final class ConfigCheckBuilder {
                 problems,
                 warnings,
                 exitCode == 0 ? Optional.of(config) : Optional.empty(),
-                exitCode);
+                exitCode,
+                settings.refusals());
     }
 
     private ConfigLine lineOf(Setting setting) {

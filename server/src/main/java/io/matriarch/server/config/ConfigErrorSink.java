@@ -12,6 +12,11 @@ interface ConfigErrorSink {
         add(key.name(), text);
     }
 
+    /** Reports a probable mistake with which ZooKeeper runs. It is an error only in a configuration that is built in code. */
+    default void addDoubt(String key, String text) {
+        add(key, text);
+    }
+
     /** Reports an error in the state of a directory. Such errors have their own exit code. */
     default void addDirectory(Key<?> key, String text) {
         add(key, text);

@@ -6,6 +6,7 @@ import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * against each other. It continues after an error so that all errors are reported together.
  */
 final class ConfigReader {
-    /** The timeout of the DNS lookup that checks whether an address is local. */
-    private static final int LOOKUP_MILLIS = 2000;
 
     /** Compat: with TTLs enabled, the top byte of a session id must differ from the TTL marker, 0xff (ZAB-6.5). */
     private static final int MAX_SID_WITH_TTL = 254;
@@ -38,14 +37,14 @@ final class ConfigReader {
 
     /** Returns a reader that uses the system properties and environment of this process. */
     static ConfigReader ofThisProcess(Path zooCfg) {
-        return new ConfigReader(zooCfg, System::getProperty, LocalHosts.bySystem(LOOKUP_MILLIS))
+        return new ConfigReader(zooCfg, System::getProperty, LocalHosts.bySystem(LocalHosts.LOOKUP_MILLIS))
                 .withOptions(System.getProperties().stringPropertyNames())
                 .withServerFlags(System.getenv("SERVER_JVMFLAGS"));
     }
 
     /** Returns a reader for a process on this machine that has these system properties. */
     static ConfigReader ofProcess(Path zooCfg, Map<String, String> systemProperties) {
-        return new ConfigReader(zooCfg, systemProperties::get, LocalHosts.bySystem(LOOKUP_MILLIS))
+        return new ConfigReader(zooCfg, systemProperties::get, LocalHosts.bySystem(LocalHosts.LOOKUP_MILLIS))
                 .withOptions(systemProperties.keySet());
     }
 
@@ -115,13 +114,17 @@ final class ConfigReader {
         }
         settings.addOptions(options);
         options.stream().sorted().forEach(settings::checkOption);
+        int first = settings.problems().size();
         new UnreadJvmFlags(settings).check(serverFlags);
+        settings.attribute(Restriction.IGNORED_SECURITY, first);
         readStorage();
         readReplication();
         new ClientReader(settings, values).read();
         new EnsembleReader(settings, values, hosts).read();
         readZnodes();
+        first = settings.problems().size();
         new AuthenticationReader(settings, values).read();
+        settings.attribute(Restriction.SECURITY_SETUP, first);
         readReconfig();
         values.observers = ObserverSettings.read(settings);
         values.admin = new AdminReader(settings).read();
@@ -131,7 +134,9 @@ final class ConfigReader {
         values.leadership = LeadershipSettings.read(settings, values.leadership.algorithm());
         readRemaining();
         ConfigRules.check(values, settings);
+        first = settings.problems().size();
         new NearMisses(settings, values).check(options);
+        settings.attribute(Restriction.IGNORED_SECURITY, first);
     }
 
     /** Parses the settings that need no code beyond their declaration. */
@@ -196,8 +201,7 @@ final class ConfigReader {
                         settings.get(ConfigKeys.EXPIRY_RATE),
                         settings.get(ConfigKeys.EXPIRY_NEVER_USED)));
         values.memory = MemoryBudget.of(values.memory.heapBytes(), settings.get(ConfigKeys.TREE_HEAP_PERCENT));
-        if (values.znodes.grantsTtl()
-                && values.members.stream().anyMatch(member -> member.sid().value() > MAX_SID_WITH_TTL)) {
+        if (values.znodes.grantsTtl() && values.self.value() > MAX_SID_WITH_TTL) {
             settings.add(
                     ConfigKeys.TTL_ZNODES,
                     "server ids must be at most " + MAX_SID_WITH_TTL + " when TTL znodes are enabled");
@@ -210,13 +214,17 @@ final class ConfigReader {
         String digest = settings.get(ConfigKeys.SUPER_DIGEST);
         if (!digest.isEmpty()) {
             if (!digest.matches("[^:]+:[^:]+")) {
-                settings.add(ConfigKeys.SUPER_DIGEST, "must have the form user:hash, with the hash as in a digest ACL");
+                settings.warn(
+                        ConfigKeys.SUPER_DIGEST,
+                        "matches no client; it must have the form user:hash, with the hash as in a digest ACL");
+            } else {
+                values.superDigest = digest;
             }
-            values.superDigest = digest;
         }
         Path directory = values.configFile.getParent();
-        if (isEnabled && directory != null && !Files.isWritable(directory)) {
-            settings.add(
+        if (isEnabled && !values.members.isEmpty() && directory != null && !Files.isWritable(directory)) {
+            settings.refuse(
+                    Restriction.RECONFIG_DIRECTORY,
                     ConfigKeys.RECONFIG,
                     "membership changes are saved in " + directory
                             + ", which is not writable by this process; change its owner to the user that runs the server");
@@ -226,7 +234,8 @@ final class ConfigReader {
     private void checkAuditLogger() {
         String logger = settings.get(ConfigKeys.AUDIT_LOGGER);
         if (settings.get(ConfigKeys.AUDIT) && !logger.isEmpty() && !ZOOKEEPER_LOGGERS.contains(logger)) {
-            settings.add(
+            settings.refuse(
+                    Restriction.PLUGIN,
                     ConfigKeys.AUDIT_LOGGER,
                     "Matriarch cannot load audit loggers written for ZooKeeper, so nothing would be recorded; remove"
                             + " this key and configure an appender for the audit log in logback.xml");

@@ -4,6 +4,7 @@ import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -33,9 +34,14 @@ final class EnsembleReader {
                 ConfigKeys.CONNECT_TIMEOUT,
                 ConfigKeys.OPENING_TIMEOUT,
                 ConfigKeys.LISTEN_ON_ALL);
+        if (values.get(ConfigKeys.TICK_TIME) > ConfigKeys.MAX_TICK_MILLIS) {
+            settings.correct(ConfigKeys.TICK_TIME, ConfigKeys.MAX_TICK_MILLIS);
+        }
         readAlgorithm();
         readMembers();
+        int first = settings.problems().size();
         readSecurity();
+        settings.attribute(Restriction.SECURITY_SETUP, first);
     }
 
     private void readAlgorithm() {
@@ -73,7 +79,11 @@ final class EnsembleReader {
                 readMember(setting);
             }
         }
-        values.groups = new GroupReader(values.members, settings.problems()).read(settings.memberSettings());
+        int first = settings.problems().size();
+        values.groups = new GroupReader(values.members, settings.problems(), settings.warnings())
+                .read(settings.memberSettings());
+        checkOnlyId();
+        settings.attribute(Restriction.MEMBERSHIP, first);
         boolean mayBeAlone = settings.get(ConfigKeys.STANDALONE);
 
         if (settings.memberSettings().isEmpty()) {
@@ -88,6 +98,23 @@ final class EnsembleReader {
             values.members.clear();
         } else {
             readEnsemble(mayBeAlone);
+        }
+    }
+
+    /** Deviation: if all server lines have the same id, each ZooKeeper server runs alone and their data diverges. */
+    private void checkOnlyId() {
+        if (settings.memberSettings().size() != 1) {
+            return;
+        }
+        Setting last = settings.memberSettings().iterator().next();
+        for (Setting line : settings.lines()) {
+            if (line.key().equals(last.key()) && !line.value().equals(last.value())) {
+                settings.add(
+                        last.key(),
+                        "this key is already set on line " + line.line()
+                                + ", so this server would run alone; ids must be unique");
+                return;
+            }
         }
     }
 
@@ -115,6 +142,7 @@ final class EnsembleReader {
         }
     }
 
+    /** Only warns. {@link LocalMemberReader} rejects the hosts on which this server must listen. */
     private void checkHosts(Setting setting, MemberConfig member) {
         HostPort client = member.client();
         Stream.concat(
@@ -123,7 +151,7 @@ final class EnsembleReader {
                 .map(HostName::syntaxErrorOf)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .ifPresent(fault -> settings.problems().add(setting.problem(fault)));
+                .ifPresent(fault -> settings.warnings().add(setting.problem(fault)));
     }
 
     /** A server line that cannot be parsed also counts as a member. */
@@ -165,8 +193,9 @@ final class EnsembleReader {
             return;
         }
         if (values.groups != null) {
-            settings.add(
-                    ConfigKeys.ORACLE_PATH, "cannot be combined with groups; remove either the oracle or the groups");
+            // Compat: the groups decide.
+            settings.warn(ConfigKeys.ORACLE_PATH, "has no effect with groups; remove either the oracle or the groups");
+            values.oracleFile = null;
         } else if (participants != 2) {
             // Compat: as in ZooKeeper, a majority decides in this case.
             settings.warnings()
@@ -195,6 +224,9 @@ final class EnsembleReader {
                     .add(settings.file() + ": " + key
                             + " is missing; an ensemble requires it, as a number of ticks of at least 1");
         }
-        settings.parse(key);
+        int most = Integer.MAX_VALUE / Math.max(1, values.get(ConfigKeys.TICK_TIME));
+        if (settings.get(key) > most) {
+            settings.correct(key, most);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +108,8 @@ final class FilesReader {
         }
         if (settings.memberSettings().isEmpty()) {
             // Deviation: ZooKeeper starts standalone in this case, with the ensemble's data.
-            settings.add(
+            settings.refuse(
+                    Restriction.MEMBERSHIP,
                     ConfigKeys.DYNAMIC_FILE,
                     "the file lists no servers, which can happen after a full disk; restore it, or copy it from"
                             + " another server");
@@ -118,9 +120,9 @@ final class FilesReader {
             try {
                 values.configVersion = Long.parseUnsignedLong(suffix, 16);
             } catch (NumberFormatException e) {
-                settings.add(
+                settings.warn(
                         ConfigKeys.DYNAMIC_FILE,
-                        "the file name must end with the configuration version in" + " hexadecimal");
+                        "the file name does not end with a hexadecimal configuration version; using version 0");
             }
         }
     }

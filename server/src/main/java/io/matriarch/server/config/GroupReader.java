@@ -14,20 +14,22 @@ import org.jspecify.annotations.Nullable;
 /** Reads and validates the lines {@code group.N=a:b:c} and {@code weight.N=w} (ELECTION-5.3). */
 final class GroupReader {
     /** Keeps sums of weights far from overflow. */
-    private static final long MAX_WEIGHT = 1_000_000;
+    private static final long MAX_WEIGHT = Integer.MAX_VALUE;
 
     private final Map<ServerId, MemberConfig> members = new TreeMap<>();
     /** The keys of all lines, including server lines that could not be parsed. */
     private final Set<String> keys = new TreeSet<>();
 
     private final List<String> problems;
+    private final List<String> warnings;
     private final Map<ServerId, Setting> groupOf = new TreeMap<>();
     private final SortedMap<Long, Set<ServerId>> groups = new TreeMap<>();
     private final SortedMap<ServerId, Long> weights = new TreeMap<>();
 
-    GroupReader(Collection<MemberConfig> members, List<String> problems) {
+    GroupReader(Collection<MemberConfig> members, List<String> problems, List<String> warnings) {
         members.forEach(member -> this.members.put(member.sid(), member));
         this.problems = problems;
+        this.warnings = warnings;
     }
 
     /** Returns the groups that these settings define, or null if there are none or they are invalid. Server lines are skipped. */
@@ -67,7 +69,7 @@ final class GroupReader {
     private void readGroup(Setting setting) {
         Long number = numberOf(setting, "group.");
         Set<ServerId> sids = new TreeSet<>();
-        for (String part : setting.value().split(":", -1)) {
+        for (String part : setting.value().replaceFirst(":+$", "").split(":", -1)) {
             try {
                 ServerId sid = new ServerId(Long.parseLong(part.strip()));
                 if (mayStandIn(setting, sid)) {
@@ -89,7 +91,8 @@ final class GroupReader {
         if (!hasLine(sid)) {
             problems.add(setting.problem(
                     "there is no line server." + sid + "; add it, or remove " + sid + " from this group"));
-        } else if (member != null && !member.isParticipant()) {
+        } else if (member != null && !member.isParticipant() && !keys.contains("weight." + sid)) {
+            // Compat: ZooKeeper accepts an observer in a group only if it has a weight.
             problems.add(setting.problem(
                     "server " + sid + " is an observer and does not vote; remove it from this" + " group"));
         } else if (earlier != null) {
@@ -110,9 +113,9 @@ final class GroupReader {
         if (sid == null) {
             return;
         }
+
         if (!hasLine(new ServerId(sid))) {
-            problems.add(setting.problem("there is no line server." + sid + "; add it or remove this line"));
-            return;
+            warnings.add(setting.problem("there is no line server." + sid + "; add it or remove this line"));
         }
         long weight = weightIn(setting.value());
         if (weight < 0) {

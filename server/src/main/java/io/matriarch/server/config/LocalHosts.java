@@ -1,7 +1,10 @@
 package io.matriarch.server.config;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Determines whether a host name refers to another machine. */
 @FunctionalInterface
 interface LocalHosts {
+    /** The timeout of a DNS lookup. */
+    int LOOKUP_MILLIS = 2000;
+
     /** Performs no lookups and treats every host as local. */
     LocalHosts ANY = host -> null;
 
@@ -33,6 +39,13 @@ interface LocalHosts {
                     ? Arrays.stream(addresses).map(InetAddress::getHostAddress).collect(Collectors.joining(", "))
                     : null;
         };
+    }
+
+    /** Returns whether a listener would use the same address for both names. */
+    static boolean isSameAddress(String one, String other) {
+        InetAddress[] first = resolve(one, LOOKUP_MILLIS);
+        InetAddress[] second = resolve(other, LOOKUP_MILLIS);
+        return first.length > 0 && second.length > 0 && first[0].equals(second[0]);
     }
 
     private static InetAddress[] resolve(String host, int limitMillis) {
@@ -63,10 +76,21 @@ interface LocalHosts {
         try {
             return address.isAnyLocalAddress()
                     || address.isLoopbackAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
+                    || NetworkInterface.getByInetAddress(address) != null
+                    || canBind(address);
         } catch (SocketException e) {
             // The interfaces cannot be listed. If the address is not local, binding will fail later.
             return true;
+        }
+    }
+
+    /** With ip_nonlocal_bind, a server can listen on a floating address that no interface has yet. */
+    private static boolean canBind(InetAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(address, 0));
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 }

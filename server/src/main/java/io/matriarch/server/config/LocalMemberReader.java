@@ -50,11 +50,7 @@ final class LocalMemberReader {
             }
             if (!values.get(ConfigKeys.LISTEN_ON_ALL)) {
                 for (MemberAddress address : own.addresses()) {
-                    checkIsOurs(
-                            "server." + own.sid(),
-                            address.host(),
-                            "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
-                                    + " another server, myid is wrong");
+                    checkPeerHost("server." + own.sid(), address.host());
                 }
             }
         } else if (!values.members.isEmpty()) {
@@ -133,7 +129,8 @@ final class LocalMemberReader {
         boolean isRepeated = fixed == null
                 || (fixed.port() == part.port()
                         && (fixed.host().equals(ConfigKeys.ANY_HOST)
-                                || fixed.host().equals(part.host())));
+                                || fixed.host().equals(part.host())
+                                || LocalHosts.isSameAddress(fixed.host(), part.host())));
         if (fixed != null && !isRepeated) {
             settings.add(
                     "server." + own.sid(),
@@ -171,6 +168,7 @@ final class LocalMemberReader {
         } else if (client == null) {
             return;
         } else if (own != null && own.client() != null) {
+            checkSyntax("server." + own.sid(), client.host());
             checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {
             checkIsOurs(
@@ -178,13 +176,40 @@ final class LocalMemberReader {
         }
     }
 
-    private void checkIsOurs(String key, String host, String otherwise) {
-        String addresses = hosts.foreignAddressesOf(host);
-        if (addresses != null) {
-            settings.add(
-                    key,
-                    host + (addresses.equals(host) ? "" : " is " + addresses + ", which") + " is not an address of this"
-                            + " machine, so the server cannot listen on it; use a local address, " + otherwise);
+    private void checkSyntax(String key, String host) {
+        String error = HostName.syntaxErrorOf(host);
+        if (error != null) {
+            settings.add(key, error);
         }
+    }
+
+    /** Compat: operators raise electionPortBindRetry to wait until DNS has the address of a restarted pod. */
+    private void checkPeerHost(String key, String host) {
+        checkSyntax(key, host);
+        String error = whyNotLocal(
+                host,
+                "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
+                        + " another server, myid is wrong");
+        int attempts = values.get(ConfigKeys.BIND_RETRIES);
+        if (error != null && (attempts == 0 || attempts > ConfigKeys.BIND_RETRIES.defaultValue())) {
+            settings.warn(key, error);
+        } else if (error != null) {
+            settings.add(key, error);
+        }
+    }
+
+    private void checkIsOurs(String key, String host, String otherwise) {
+        String error = whyNotLocal(host, otherwise);
+        if (error != null) {
+            settings.add(key, error);
+        }
+    }
+
+    private @Nullable String whyNotLocal(String host, String otherwise) {
+        String addresses = hosts.foreignAddressesOf(host);
+        return addresses == null
+                ? null
+                : host + (addresses.equals(host) ? "" : " is " + addresses + ", which") + " is not an address of this"
+                        + " machine, so the server cannot listen on it; use a local address, " + otherwise;
     }
 }

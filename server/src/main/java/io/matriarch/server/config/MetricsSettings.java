@@ -28,7 +28,7 @@ public record MetricsSettings(boolean isPrometheus, String host, int port, boole
                     "has no effect: custom metrics providers are not loaded; the admin port serves all Prometheus"
                             + " metrics at /metrics");
         }
-        int port = settings.get(ConfigKeys.METRICS_PORT);
+        int port = isPrometheus ? settings.get(ConfigKeys.METRICS_PORT) : DEFAULT_PORT;
         String error = ConfigKeys.METRICS_PORT.rangeError(port);
         if (error != null) {
             settings.add(ConfigKeys.METRICS_PORT, error);

@@ -125,6 +125,7 @@ final class NearMisses {
         String actual = actualValue(key);
         String text = actual == null ? "" : actual.strip();
         return isOpen(key, key.defaultValue().toString())
+                && !values.get(key).equals(key.protectiveState())
                 && !text.isEmpty()
                 && !text.equalsIgnoreCase("true")
                 && !text.equalsIgnoreCase("false")

@@ -25,9 +25,10 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
 
     static ObserverSettings read(Settings settings) {
 
-        int port = settings.get(ConfigKeys.OBSERVER_MASTER_PORT);
+        // Compat: a port below 1 means none.
+        int port = Math.max(0, settings.get(ConfigKeys.OBSERVER_MASTER_PORT));
         String error = ConfigKeys.OBSERVER_MASTER_PORT.rangeError(port);
-        if (error != null && settings.has(ConfigKeys.OBSERVER_MASTER_PORT)) {
+        if (error != null && port > 0 && settings.has(ConfigKeys.OBSERVER_MASTER_PORT)) {
             settings.add(ConfigKeys.OBSERVER_MASTER_PORT, error);
             port = 0;
         }

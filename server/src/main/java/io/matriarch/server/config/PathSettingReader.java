@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -74,7 +75,7 @@ final class PathSettingReader {
             return literal;
         }
         if (remedy != null) {
-            settings.add(key, remedy);
+            settings.refuse(Restriction.DATA_PATH, key, remedy);
             return null;
         }
         try {
@@ -95,7 +96,7 @@ final class PathSettingReader {
         }
         String remedy = remedyFor(asUtf8(setting.value()));
         if (remedy != null) {
-            settings.add(key, remedy);
+            settings.refuse(Restriction.DATA_PATH, key, remedy);
         }
         return remedy == null ? literal : null;
     }

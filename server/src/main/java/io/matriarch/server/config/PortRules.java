@@ -92,21 +92,31 @@ final class PortRules {
         }
     }
 
+    /** Compat: servers can share a port. Only the leader opens its quorum port, and a local address can be a tunnel to another machine. */
     private void add(ListenSocket added) {
-        for (ListenSocket other : known) {
-            if (added.clashesWith(other)) {
-                boolean isSameLine = added.key.equals(other.key);
-                complaints.add(
-                        added.key,
-                        added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " "
-                                + other.what
-                                + (isSameLine ? "" : " of " + other.key)
-                                + (added.machine.isEmpty() ? "" : " on " + added.machine)
-                                + "; ports on the same machine must differ");
-                return;
+        ListenSocket other = null;
+        for (ListenSocket each : known) {
+            if (added.clashesWith(each) && (other == null || isOwn(each))) {
+                other = each;
             }
         }
         known.add(added);
+        if (other == null) {
+            return;
+        }
+        boolean isSameLine = added.key.equals(other.key);
+        String text = added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " "
+                + other.what + (isSameLine ? "" : " of " + other.key)
+                + (added.machine.isEmpty() ? "" : " on " + added.machine) + "; ports on the same machine must differ";
+        if (isOwn(added) && isOwn(other)) {
+            complaints.add(added.key, text);
+        } else {
+            complaints.addDoubt(added.key, text);
+        }
+    }
+
+    private boolean isOwn(ListenSocket socket) {
+        return !socket.key.startsWith("server.") || socket.key.equals("server." + values.self);
     }
 
     private static String canonical(String host) {

@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,6 +48,7 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
     private final Set<String> withoutEffect = new HashSet<>();
     private final Map<String, Setting> misspelt = new HashMap<>();
     private final Map<Key<?>, Object> parsed = new HashMap<>();
+    private final Map<String, Restriction> restrictionByProblem = new HashMap<>();
     private int directoryProblems;
 
     /**
@@ -138,13 +140,14 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         return usedProperties.contains(property);
     }
 
-    /** Adds a membership setting. A repeated key with a different value is an error. */
+    /** Adds a membership setting. Compat: if a key is repeated, the last value applies. */
     void addMember(Setting setting) {
-        Setting earlier = memberSettings.putIfAbsent(setting.key(), setting);
+        Setting earlier = memberSettings.put(setting.key(), setting);
         if (earlier != null && earlier.value().equals(setting.value())) {
+            memberSettings.put(setting.key(), earlier);
             warnings.add(setting.problem("duplicates line " + earlier.line()));
         } else if (earlier != null) {
-            problems.add(setting.problem("this key is already set on line " + earlier.line() + "; ids must be unique"));
+            warnings.add(setting.problem("overrides line " + earlier.line() + "; ids must be unique"));
         }
     }
 
@@ -201,6 +204,44 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
     public void addDirectory(Key<?> key, String text) {
         directoryProblems++;
         add(key, text);
+    }
+
+    @Override
+    public void addDoubt(String key, String text) {
+        warn(key, text);
+    }
+
+    /** Adds an error about a setting with which ZooKeeper starts. */
+    void refuse(Restriction restriction, Key<?> key, String text) {
+        int first = problems.size();
+        add(key, text);
+        attribute(restriction, first);
+    }
+
+    /** Attributes the errors from index {@code first} on to a restriction, unless they already have one. */
+    void attribute(Restriction restriction, int first) {
+        for (String problem : problems.subList(first, problems.size())) {
+            restrictionByProblem.putIfAbsent(problem, restriction);
+        }
+    }
+
+    /** Returns the errors that are attributed to a restriction, by its ID. */
+    Map<String, List<String>> refusals() {
+        Map<String, List<String>> refusals = new HashMap<>();
+        for (String problem : problems) {
+            Restriction restriction = restrictionByProblem.get(problem);
+            if (restriction != null) {
+                refusals.computeIfAbsent(restriction.id(), id -> new ArrayList<>())
+                        .add(problem);
+            }
+        }
+        return refusals;
+    }
+
+    /** Replaces a parsed number with the nearest usable one, and warns. */
+    void correct(Key<Integer> key, int value) {
+        warn(key, "is out of range and is treated as " + value);
+        parsed.put(key, value);
     }
 
     /** Adds a warning about {@code key}. */

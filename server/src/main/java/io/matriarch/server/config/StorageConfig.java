@@ -46,7 +46,7 @@ public record StorageConfig(
             case "gz" -> SnapshotCompression.GZIP;
             case "snappy" -> SnapshotCompression.SNAPPY;
             default -> {
-                settings.add(ConfigKeys.COMPRESSION, "must be gz, snappy or empty");
+                settings.warn(ConfigKeys.COMPRESSION, "must be gz, snappy or empty; snapshots are not compressed");
                 yield SnapshotCompression.NONE;
             }
         };

@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.server.config.QuorumTls.Use;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import io.matriarch.server.config.internal.Restriction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -48,7 +49,7 @@ final class TlsReader {
     @Nullable
     QuorumTls read(boolean isSpoken, boolean isUnified, boolean isReloaded) {
         if (!settings.get(tls.contextSupplier).isEmpty()) {
-            settings.add(tls.contextSupplier, "is not supported; remove this key");
+            settings.refuse(Restriction.PLUGIN, tls.contextSupplier, "is not supported; remove this key");
         }
         refuseSeparateStore(tls.outgoingKeyStore, tls.keyStore);
         refuseSeparateStore(tls.incomingTrustStore, tls.trustStore);
@@ -113,7 +114,9 @@ final class TlsReader {
     private QuorumTls.ClientAuth clientAuth() {
         String text = settings.get(tls.clientAuth);
         try {
-            return QuorumTls.ClientAuth.valueOf(text.toUpperCase(Locale.ROOT));
+            return text.isEmpty()
+                    ? QuorumTls.ClientAuth.NEED
+                    : QuorumTls.ClientAuth.valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             settings.add(tls.clientAuth, "must be need, want or none");
             return QuorumTls.ClientAuth.NEED;

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 /** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
 public final class QuorumPort {
     /** The limit on concurrent inbound connections, which is more than any ensemble has members. */
-    static final int MAX_ACCEPTED = 256;
+    public static final int MAX_ACCEPTED = 256;
 
     /** A cap, because twice the largest jute.maxbuffer would overflow an int. */
     private static final int MOST_LENGTH_LIMIT = Integer.MAX_VALUE - 1024;

@@ -27,7 +27,7 @@ class ConfigCheckTest {
         forceSync=no
         zookeeper.snapCount=5
         ssl.keyStore.password=geheim
-        snapCount=many
+        maxSessionTimeout=many
         bad=\\u12
         """;
 

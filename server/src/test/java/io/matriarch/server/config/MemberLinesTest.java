@@ -38,9 +38,9 @@ class MemberLinesTest {
     }
 
     @Test
-    void aColonAtTheEndOfAGroupIsOneTooMany() {
-        assertThatThrownBy(() -> read(MEMBERS + "clientPort=2181\ngroup.1=1:2:3:\n"))
-                .hasMessageContaining("group.1=1:2:3:: must be a colon-separated list of server ids");
+    void aColonAtTheEndOfAGroupIsIgnored() throws IOException {
+        assertThat(read(MEMBERS + "clientPort=2181\ngroup.1=1:2:3:\n").configText())
+                .contains("group.1=1:2:3\n");
     }
 
     @Test

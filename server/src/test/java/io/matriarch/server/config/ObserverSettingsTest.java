@@ -89,11 +89,13 @@ class ObserverSettingsTest {
     }
 
     @Test
-    void numbersBelowTheirLeastAreNamed() {
-        assertThat(refused("leader.maxConcurrentSnapSyncs=0")).hasMessageContaining("must be at least 1");
-        assertThat(refused("leader.maxConcurrentDiffSyncs=0")).hasMessageContaining("must be at least 1");
-        assertThat(refused("observer.reconnectDelayMs=-1")).hasMessageContaining("must be at least 0");
-        assertThat(refused("observer.election.DelayMs=soon")).hasMessageContaining("must be a whole number");
-        assertThat(refused("observerMaster.sizeLimit=-1")).hasMessageContaining("must be at least 0");
+    void numbersBelowTheirLeastAreNamed() throws IOException {
+        assertThat(read("leader.maxConcurrentSnapSyncs=0").warnings().toString())
+                .contains("must be at least 1");
+        assertThat(read("leader.maxConcurrentDiffSyncs=0").warnings().toString())
+                .contains("must be at least 1");
+        assertThat(read("observer.reconnectDelayMs=-1").warnings().toString()).contains("must be at least 0");
+        assertThat(read("observer.election.DelayMs=soon").warnings().toString()).contains("must be a whole number");
+        assertThat(read("observerMaster.sizeLimit=-1").warnings().toString()).contains("must be at least 0");
     }
 }

@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,9 +42,9 @@ class OracleConfigTest {
     }
 
     @Test
-    void groupsBesideItAreRefusedWithLineAndRemedy() {
-        ConfigException refusal =
-                catchThrowableOfType(ConfigException.class, () -> read(TWO + "group.1=1:2\nweight.1=1\nweight.2=1\n"));
-        assertThat(refusal).hasMessageContaining("zoo.cfg:5").hasMessageContaining("cannot be combined with groups");
+    void groupsTakePrecedence() throws IOException {
+        ServerConfig config = read(TWO + "group.1=1:2\nweight.1=1\nweight.2=1\n");
+        assertThat(config.oracleFile()).isEmpty();
+        assertThat(config.warnings().toString()).contains("zoo.cfg:5", "no effect with groups");
     }
 }

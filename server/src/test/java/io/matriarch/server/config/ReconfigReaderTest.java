@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,9 +39,9 @@ class ReconfigReaderTest {
     }
 
     @Test
-    void aSuperDigestThatNamesNobodyIsRefused() {
-        assertThatThrownBy(() -> read("DigestAuthenticationProvider.superDigest=secret\n"))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("must have the form user:hash");
+    void aSuperDigestThatNamesNobodyGrantsNothing() throws IOException {
+        ServerConfig config = read("DigestAuthenticationProvider.superDigest=secret\n");
+        assertThat(config.superDigest()).isEmpty();
+        assertThat(config.warnings()).anyMatch(warning -> warning.contains("user:hash"));
     }
 }

@@ -156,9 +156,8 @@ class ServerConfigTest {
                         cfg(11) + "group.2=2:3:4:5: server 4 is an observer and does not vote; remove it from this"
                                 + " group",
                         cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it, or remove 5 from this group",
-                        cfg(12) + "weight.1=-1: must be a whole number from 0 to 1000000",
+                        cfg(12) + "weight.1=-1: must be a whole number from 0 to 2147483647",
                         cfg(13) + "weight.x=1: the suffix after 'weight.' must be a number",
-                        cfg(14) + "weight.9=1: there is no line server.9; add it or remove this line",
                         cfg(15) + "group.3=a: must be a colon-separated list of server ids, such as 1:2:3");
         assertThat(problemsOf("group.1=1:2\n"))
                 .containsExactly(cfg(10) + "group.1=1:2: server 3 is in no group; put every participant in a group,"
@@ -232,8 +231,8 @@ class ServerConfigTest {
                 + "server.2=zk2:2888:3888\nserver.1=";
         assertThatThrownBy(() -> read(text + "a:11:12:observer|b:11:12:participant\n"))
                 .hasMessageContaining("all addresses of a server must have the same role");
-        assertThatThrownBy(() -> read(text + "a:11:12|zk2:13:3888\n"))
-                .hasMessageContaining("election port 3888 is already the election port of server.2 on zk2");
+        assertThat(read(text + "a:11:12|zk2:13:3888\n").warnings().toString())
+                .contains("election port 3888 is already the election port of server.2 on zk2");
         String host = "h".repeat(1020);
         assertThat(read(text + host + "1:5:6|" + host + "23:5:6\n").members()).hasSize(2);
         assertThatThrownBy(() -> read(text + host + "1:5:6|" + host + "234:5:6\n"))
@@ -317,9 +316,6 @@ class ServerConfigTest {
                         cfg(11) + "server.2=b:2888: must read"
                                 + " host:quorumPort:electionPort[:participant|observer][;[host:]clientPort]",
                         cfg(13) + "server.4=c:2888:3889:voter: role must be participant or observer",
-                        cfg(14) + "server.5=c:3888:3890: quorum port 3888 is already the election port of server.3"
-                                + " on c; ports on the same machine must differ",
-                        cfg(15) + "server.5=e:1:2: this key is already set on line 14; ids must be unique",
                         cfg(16)
                                 + "weight.1=2: has no effect without groups; add group lines that list every"
                                 + " participant, or remove this line",
@@ -328,7 +324,7 @@ class ServerConfigTest {
                         dir.resolve("myid")
                                 + ":1: there is no line server.7; use the id of a server line, one of 1, 2, 3, 4, 5,"
                                 + " or add that line on every server");
-        assertThat(refused).hasMessageStartingWith(file + " is invalid, 16 problems:" + System.lineSeparator() + "  ");
+        assertThat(refused).hasMessageStartingWith(file + " is invalid, 14 problems:" + System.lineSeparator() + "  ");
     }
 
     @Test

@@ -82,8 +82,9 @@ class ZnodeReaderTest {
                         .znodes()
                         .removal())
                 .isEqualTo(new ZnodeConfig.Removal(500, 60, 7));
-        assertThatThrownBy(() -> read("", Map.of("znode.container.maxPerMinute", "0")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("-Dznode.container.maxPerMinute=0: must be a whole number, at least 1");
+        assertThat(read("", Map.of("znode.container.maxPerMinute", "0"))
+                        .warnings()
+                        .toString())
+                .contains("-Dznode.container.maxPerMinute=0: must be a whole number, at least 1");
     }
 }

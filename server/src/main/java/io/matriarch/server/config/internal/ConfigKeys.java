@@ -36,6 +36,7 @@ public final class ConfigKeys {
     public static final int DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
     public static final int DEFAULT_ADMIN_PORT = 8080;
     public static final int DEFAULT_METRICS_PORT = 7000;
+    public static final int MAX_TICK_MILLIS = 3_600_000;
     private static final int MAX_PORT = 65_535;
 
     private static final Map<String, Key<?>> BY_NAME = new LinkedHashMap<>();
@@ -47,6 +48,7 @@ public final class ConfigKeys {
             .protectiveIf(true)
             .rejectsClients()
             .conditional()
+            .lenient()
             .doc("If true, [clients must authenticate](security.md#clients-that-must-authenticate) with one of the"
                     + " schemes in `enforce.auth.schemes`.");
     public static final Key<String> ENFORCED_SCHEMES = SECURITY.text("enforce.auth.schemes", "")
@@ -56,6 +58,7 @@ public final class ConfigKeys {
     public static final Key<Boolean> REQUIRE_SASL = SECURITY.bool("sessionRequireClientSASLAuth", false)
             .protectiveIf(true)
             .rejectsClients()
+            .lenient()
             .doc("If true, clients must authenticate with SASL.");
     public static final Key<Boolean> ALLOW_FAILED_SASL = SECURITY.boolOrFalse("allowSaslFailedClients", false)
             .protectiveIf(false)
@@ -77,6 +80,7 @@ public final class ConfigKeys {
     public static final Key<Boolean> DIGEST_SCHEME = SECURITY.bool("DigestAuthenticationProvider.enabled", true)
             .protectiveIf(false)
             .rejectsClients()
+            .lenient()
             .doc("If false, the `digest` scheme grants no access.");
     public static final Key<String> DIGEST_ALGORITHM = SECURITY.text("DigestAuthenticationProvider.digestAlg", "SHA1")
             .protective()
@@ -150,6 +154,7 @@ public final class ConfigKeys {
     public static final Key<Boolean> FIPS_MODE = SECURITY.bool("fips-mode", false)
             .protectiveIf(true)
             .conditional()
+            .lenient()
             .doc("If true, servers cannot authenticate each other with passwords (DIGEST-MD5).");
     public static final Key<Integer> SECURE_PORT = SECURITY.clientPort("secureClientPort")
             .protective()
@@ -177,6 +182,7 @@ public final class ConfigKeys {
             .doc("A client whose certificate has this subject is a superuser.");
     public static final Key<Integer> HANDSHAKE_LIMIT = CLIENT_SECURITY
             .integer("netty.server.outstandingHandshake.limit", -1, "")
+            .lenient()
             .doc("At most this many client TLS handshakes run at a time. The server closes additional connections,"
                     + " and the clients retry. -1 allows one handshake per 512 KB of heap.");
 
@@ -232,7 +238,7 @@ public final class ConfigKeys {
                     + " `host:quorumPort:electionPort[:observer][;[host:]clientPort]`.");
     // One hour at most, so that derived timeouts of up to 20 ticks cannot overflow.
     public static final Key<Integer> TICK_TIME = MEMBERS.integer("tickTime", 3000, "ms")
-            .range(1, 3_600_000, "must be from 1 to 3600000 ms")
+            .range(1, MAX_TICK_MILLIS, "must be from 1 to 3600000 ms")
             .outOfRange(REJECT_LATER)
             .doc("This sets the length of a tick, the unit of `initLimit` and `syncLimit`.")
             .explain("a tick is {time}");
@@ -312,6 +318,7 @@ public final class ConfigKeys {
             .explain("at most {} connections from one address", "any number of connections from one address");
     public static final Key<Integer> MAX_CONNECTIONS = CLIENTS.integer("maxCnxns", 0, "connections")
             .raisedTo(0, "")
+            .lenient()
             .doc("The server accepts at most this many client connections in total. 0 disables the limit.")
             .explain("at most {} connections in total", "any number of connections in total");
     public static final Key<Integer> MIN_SESSION_TIMEOUT = CLIENTS.integer("minSessionTimeout", -1, "ms")
@@ -368,10 +375,12 @@ public final class ConfigKeys {
     // Compat: ZooKeeper also raises snapCount and autopurge.snapRetainCount to their minimums.
     public static final Key<Integer> SNAP_COUNT = DATA.integer("snapCount", 100_000, "transactions")
             .raisedTo(2, "is treated as 2, the minimum")
+            .lenient()
             .doc(
                     "The server takes a snapshot after a random number of transactions between half of this value and this value.")
             .explain("a snapshot is taken after {half} to {} transactions");
     public static final Key<Integer> SNAP_SIZE_LIMIT = DATA.integer("snapSizeLimitInKb", 4 << 20, "KiB")
+            .lenient()
             .doc("The server also takes a snapshot after it has logged this much data, randomized in the same way."
                     + " 0 disables the limit.")
             .explain(
@@ -387,12 +396,14 @@ public final class ConfigKeys {
                     "a transaction log without a snapshot is treated as the complete history; set this for one start only",
                     "a transaction log without a snapshot prevents startup");
     public static final Key<Integer> LOG_SIZE_LIMIT = DATA.integer("txnLogSizeLimitInKb", 0, "KiB")
+            .lenient()
             .doc("The server starts a new log file when the current one reaches this size. With 0, it starts one"
                     + " only at each snapshot.")
             .explain(
                     "a new log file is started when the current one reaches {bytes} or more",
                     "a new log file is started with each snapshot");
     public static final Key<Integer> PRE_ALLOC_SIZE = DATA.integer("preAllocSize", 65_536, "KiB")
+            .lenient()
             .doc("The server extends a log file in steps of this size. A smaller file starts at 1 MiB and doubles.")
             .explain("a log file grows by {bytes} at most");
     // Deviation: ZooKeeper treats any value other than "yes" as no, so a typo disables fsync.
@@ -403,6 +414,7 @@ public final class ConfigKeys {
             .explain("a write is fsynced before it is acknowledged", "a write is acknowledged without fsync");
     public static final Key<Integer> FSYNC_WARNING = DATA.integer("fsync.warningthresholdms", 1000, "ms")
             .from(Source.ANY)
+            .lenient()
             .doc("The server logs a warning when an fsync of the transaction log takes longer than this.")
             .explain("a warning is logged when an fsync takes longer than {time}");
     public static final Key<Integer> PURGE_INTERVAL = DATA.integer("autopurge.purgeInterval", 0, "hours")
@@ -430,18 +442,19 @@ public final class ConfigKeys {
             .explain("if true, a server line can have multiple addresses");
     public static final Key<Integer> BIND_RETRIES = NETWORK.integer("electionPortBindRetry", 3, "attempts")
             .atLeast(0)
-            .outOfRange(REJECT_LATER)
+            .lenient()
             .doc("The server tries this many times to bind the election port. With 0, it retries indefinitely.")
             .explain(
                     "binding the election port is attempted {} times",
                     "binding the election port is retried indefinitely");
     public static final Key<Integer> CONNECT_TIMEOUT = NETWORK.integer("cnxTimeout", 5000, "ms")
             .atLeast(1)
-            .outOfRange(REJECT_LATER)
+            .lenient()
             .doc("An attempt to connect to another server times out after this time.")
             .explain("{time} to connect to another server");
     public static final Key<Integer> OPENING_TIMEOUT = NETWORK.integer("quorumCnxnTimeoutMs", -1, "ms")
             .shownDefault("`initLimit` or `syncLimit` ticks, whichever is longer")
+            .lenient()
             .doc("A new connection between servers times out if the other server does not identify itself, or"
                     + " complete a TLS or SASL handshake, within this many milliseconds.");
     public static final Key<String> ELECTION_ALGORITHM = NETWORK.text("electionAlg", "3")
@@ -487,6 +500,7 @@ public final class ConfigKeys {
             .from(JVM_OPTION)
             .atLeast(45)
             .outOfRange(REJECT_LATER)
+            .lenient()
             .doc("This limits the size of a request. Use the same value on every server and client. A transaction"
                     + " can be twice as large, up to 64 MiB.")
             .explain("the request size limit is {} bytes; use the same -Djute.maxbuffer on all servers and clients");
@@ -499,6 +513,7 @@ public final class ConfigKeys {
                     "ms")
             .from(JVM_OPTION)
             .atLeast(1)
+            .lenient()
             .doc("The leader checks for expired znodes at this interval.")
             .explain("the leader checks for expired znodes every {time}");
     public static final Key<Integer> EXPIRY_RATE = EXPIRY.integer(
@@ -507,12 +522,14 @@ public final class ConfigKeys {
                     "znodes")
             .from(JVM_OPTION)
             .atLeast(1)
+            .lenient()
             .doc("The leader deletes at most this many znodes per minute.")
             .explain("{} expired znodes are deleted per minute at most");
     public static final Key<Integer> EXPIRY_NEVER_USED = EXPIRY.integer(
                     "znode.container.maxNeverUsedIntervalMs", 0, "ms")
             .from(JVM_OPTION)
             .atLeast(0)
+            .lenient()
             .doc(
                     "The leader deletes a container that never had children after this time. With 0, it keeps such containers.")
             .explain(
@@ -524,17 +541,20 @@ public final class ConfigKeys {
     public static final Key<Integer> OUTSTANDING_LIMIT = THROTTLING
             .integer("globalOutstandingLimit", 1000, "requests")
             .raisedTo(1, "")
+            .lenient()
             .doc("This limits the outstanding requests of the whole ensemble. A server that reaches its share"
                     + " stops reading from clients that are waiting for a response.");
     public static final Key<Integer> MAX_WRITES = THROTTLING
             .integer("request_throttle_max_requests", 0, "writes")
             .raisedTo(0, "")
+            .lenient()
             .doc("At most this many writes are in flight through this server. Additional writes wait, and their"
                     + " clients take turns. 0 disables the limit.")
             .explain("at most {} writes are in flight at a time", "the number of writes in flight is not limited");
     public static final Key<Integer> MAX_QUEUE_TIME = THROTTLING
             .integer("throttled_op_wait_time", 0, "ms")
             .raisedTo(0, "")
+            .lenient()
             .doc(
                     "The server rejects a request with ThrottledOp if it was queued longer than this. 0 disables the limit.")
             .explain(
@@ -549,33 +569,40 @@ public final class ConfigKeys {
             .doc("If false, `request_stale_latency_check` has no effect.");
     public static final Key<Integer> LARGE_THRESHOLD = THROTTLING
             .integer("largeRequestThreshold", -1, "")
+            .lenient()
             .doc("A request of more than this many bytes counts as large. With -1, no request counts as large.");
     public static final Key<Integer> LARGE_TOTAL = THROTTLING
             .integer("largeRequestMaxBytes", ThrottleRules.DEFAULT.largeBytesInAll(), "bytes")
+            .lenient()
             .doc("This limits the total size of outstanding large requests. The server closes a connection whose"
                     + " request exceeds the limit.");
     public static final Key<Integer> SESSIONLESS_TIMEOUT = THROTTLING
             .integer("nio.sessionlessCnxnTimeout", 10_000, "ms")
             .atLeast(1)
+            .lenient()
             .doc("The server closes a new connection that sends no complete request within this time, checked once"
                     + " per second. It also limits TLS handshakes.")
             .explain("a new connection is closed if it sends no request within {time}");
     public static final Key<Integer> TOKENS = THROTTLING
             .integer("connection_throttle_tokens", 0, "connections")
             .atLeast(0)
+            .lenient()
             .doc("This many connections can establish a session in one burst (the size of a token bucket). The"
                     + " server closes additional connections, and the clients retry. 0 disables the limit.");
     public static final Key<Integer> FILL_TIME = THROTTLING
             .integer("connection_throttle_fill_time", 1, "ms")
             .atLeast(1)
+            .lenient()
             .doc("The bucket is refilled at this interval.");
     public static final Key<Integer> FILL_COUNT = THROTTLING
             .integer("connection_throttle_fill_count", 1, "connection")
             .atLeast(0)
+            .lenient()
             .doc("Each refill adds tokens for this many connections.");
     public static final Key<Integer> FREEZE_TIME = THROTTLING
             .integer("connection_throttle_freeze_time", -1, "")
             .atLeast(-1)
+            .lenient()
             .doc("Under overload, the server drops connections at random and adjusts the drop probability at this"
                     + " interval, in milliseconds. With -1, it drops only the connections that find the bucket empty.");
     public static final Key<Double> DROP_INCREASE = THROTTLING
@@ -594,16 +621,19 @@ public final class ConfigKeys {
             .integer("connection_throttle_global_session_weight", 3, "tokens")
             .atLeast(1)
             .conditional()
+            .lenient()
             .doc("A new global session takes this many tokens.");
     public static final Key<Integer> RENEW_WEIGHT = THROTTLING
             .integer("connection_throttle_renew_session_weight", 2, "tokens")
             .atLeast(1)
             .conditional()
+            .lenient()
             .doc("A resumed session takes this many tokens.");
     public static final Key<Integer> LOCAL_WEIGHT = THROTTLING
             .integer("connection_throttle_local_session_weight", 1, "token")
             .atLeast(1)
             .conditional()
+            .lenient()
             .doc("A new local session takes this many tokens.");
 
     private static final Section ADMIN = new Section("Admin port", Feature.ADMIN_PORT);
@@ -673,6 +703,7 @@ public final class ConfigKeys {
             .integer("metricsProvider.httpPort", DEFAULT_METRICS_PORT, "")
             .range(0, MAX_PORT, "must be a port from 0 to 65535")
             .outOfRange(BY_RULE)
+            .conditional()
             .doc("The Prometheus endpoint listens on this port.");
     public static final Key<String> METRICS_ADDRESS =
             PROMETHEUS.address("metricsProvider.httpHost").doc("The Prometheus endpoint listens on this address.");
@@ -685,11 +716,13 @@ public final class ConfigKeys {
     public static final Key<Integer> COMMIT_LOG_COUNT = SYNC.integer(
                     "commitLogCount", ReplicationConfig.DEFAULT.windowEntries(), "transactions")
             .raisedTo(1, "")
+            .lenient()
             .doc("The server keeps this many recent transactions in memory to synchronize lagging servers. It"
                     + " reads older ones from the log.")
             .explain("{} transactions are kept in memory to synchronize lagging servers");
     public static final Key<Double> SNAPSHOT_SIZE_FACTOR = SYNC.decimal(
                     "snapshotSizeFactor", ReplicationConfig.DEFAULT.snapshotSizeFactor())
+            .lenient()
             .doc("A lagging server is synchronized from the log if it missed at most this fraction of the snapshot"
                     + " size. Otherwise it receives a snapshot.")
             .explain(
@@ -700,11 +733,13 @@ public final class ConfigKeys {
     public static final Key<Integer> MAX_SNAP_SYNCS = SYNC.integer(
                     "leader.maxConcurrentSnapSyncs", ObserverConfig.DEFAULT.maxSnapSyncs(), "servers")
             .atLeast(1)
+            .lenient()
             .doc("Observers are rejected while this many servers are receiving a snapshot.")
             .explain("observers wait while {} servers are receiving a snapshot");
     public static final Key<Integer> MAX_DIFF_SYNCS = SYNC.integer(
                     "leader.maxConcurrentDiffSyncs", ObserverConfig.DEFAULT.maxDiffSyncs(), "servers")
             .atLeast(1)
+            .lenient()
             .doc("Observers are rejected while this many servers are receiving a diff.")
             .explain("observers wait while {} servers are receiving a diff");
     public static final Key<Integer> LAST_COUNTER = SYNC.integer("testingonly.lastCounter", 0, "")
@@ -727,17 +762,20 @@ public final class ConfigKeys {
     public static final Key<Integer> OBSERVER_SIZE_LIMIT = OBSERVERS
             .integer("observerMaster.sizeLimit", ObserverConfig.DEFAULT.heldBackBytes(), "bytes")
             .atLeast(0)
+            .lenient()
             .doc("If more data than this is committed while an observer synchronizes, the synchronization restarts.")
             .explain("an observer's synchronization restarts if more than {bytes} of writes are committed during it");
     public static final Key<Integer> OBSERVER_RECONNECT_DELAY = OBSERVERS
             .integer("observer.reconnectDelayMs", 0, "ms")
             .atLeast(0)
+            .lenient()
             .doc("An observer waits up to this long before it connects.")
             .explain("an observer waits up to {time} before it connects");
     public static final Key<Integer> OBSERVER_ELECTION_DELAY = OBSERVERS
             .integer("observer.election.DelayMs", 200, "ms")
             .atLeast(0)
             .shownDefault("200 ms with `observerMasterPort`, otherwise 0")
+            .lenient()
             .doc("An observer that loses its connection waits up to this long before it looks for a leader.")
             .explain("an observer waits up to {time} before it looks for a leader again");
     public static final Key<Boolean> SYNC_ENABLED = OBSERVERS
@@ -844,13 +882,16 @@ public final class ConfigKeys {
                             + " (`none`).");
             hostnameVerification = tls.bool(prefix + "hostnameVerification", true)
                     .protectiveIf(true)
+                    .lenient()
                     .doc(
                             "If false, host names in certificates are not verified, regardless of `clientHostnameVerification`.");
             crl = tls.bool(prefix + "crl", false)
                     .protectiveIf(true)
+                    .lenient()
                     .doc("If true, certificates are checked against their issuer's revocation list.");
             ocsp = tls.bool(prefix + "ocsp", false)
                     .protectiveIf(true)
+                    .lenient()
                     .doc("If true, certificates are checked with OCSP, or with the revocation list if that fails.");
             protocol = tls.text(prefix + "protocol", "")
                     .protective()
@@ -866,12 +907,15 @@ public final class ConfigKeys {
                     .doc("This lists the enabled cipher suites, separated by commas.");
             clientHostnameVerification = tls.bool(prefix + "clientHostnameVerification", areHostsKnown)
                     .protectiveIf(true)
+                    .lenient()
                     .doc("If true, the certificate of the connecting side must match its host.");
             reverseLookup = tls.bool(prefix + "allowReverseDnsLookup", areHostsKnown)
                     .protectiveIf(false)
+                    .lenient()
                     .doc("If true, host name verification also accepts the name from a reverse DNS lookup.");
             detectionTimeout = tls.integer(prefix + "handshakeDetectionTimeoutMillis", 5000, "ms")
                     .atLeast(1)
+                    .lenient()
                     .doc(
                             "If a port accepts TLS and plaintext, a connection that is silent for this long is treated as plaintext.");
             contextSupplier = tls.text(prefix + "context.supplier.class", "")

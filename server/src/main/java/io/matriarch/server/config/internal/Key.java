@@ -2,6 +2,7 @@ package io.matriarch.server.config.internal;
 
 import java.math.BigInteger;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Key<T> {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?[0-9]+");
+    private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}{1,15}");
+    private static final Set<String> OFF = Set.of("no", "off", "0", "disabled");
 
     /** The places in which a setting can be given. */
     public enum Source {
@@ -92,6 +95,7 @@ public final class Key<T> {
     private Source source = Source.FILE_OR_PROPERTY;
     private Feature feature;
     private boolean isVerbatim;
+    private boolean isLenient;
     private boolean isConditional;
     private boolean isSecret;
     private boolean isProtective;
@@ -176,6 +180,15 @@ public final class Key<T> {
     /** Parses the value only if a reader requests it, because other settings decide whether it is used. */
     Key<T> conditional() {
         isConditional = true;
+        return this;
+    }
+
+    /**
+     * Compat: accepts the invalid values with which ZooKeeper runs, with a warning. An invalid number selects the default. A switch accepts
+     * only other words for false, because ZooKeeper also reads "yes" as false.
+     */
+    Key<T> lenient() {
+        isLenient = true;
         return this;
     }
 
@@ -312,8 +325,16 @@ public final class Key<T> {
                     ? defaultValue
                     : parse(Integer.valueOf(given.strip()).toString(), false, defaultValue, reporter);
         } catch (NumberFormatException e) {
-            reporter.add(this, "must be a whole number");
+            reportInvalid("must be a whole number", reporter);
             return defaultValue;
+        }
+    }
+
+    private void reportInvalid(String error, Reporter reporter) {
+        if (isLenient) {
+            reporter.warn(this, error + "; using the default" + (shownDefault.isEmpty() ? ", " + defaultValue : ""));
+        } else {
+            reporter.add(this, error);
         }
     }
 
@@ -326,7 +347,7 @@ public final class Key<T> {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        reporter.add(this, "must be a decimal number such as 0.33");
+        reportInvalid("must be a decimal number such as 0.33", reporter);
         return null;
     }
 
@@ -334,8 +355,11 @@ public final class Key<T> {
         if (source == Source.JVM_OPTION) {
             return decodeInteger(text, reporter);
         }
+        if (isLenient && HEXADECIMAL.matcher(text).matches()) {
+            return parseInteger(Long.decode(text).toString(), reporter);
+        }
         if (!WHOLE_NUMBER.matcher(text).matches()) {
-            reporter.add(this, "must be a whole number" + remedyFor(text));
+            reportInvalid("must be a whole number" + remedyFor(text), reporter);
             return null;
         }
         // Clamp on overflow: such a count or timeout is never reached anyway.
@@ -350,7 +374,7 @@ public final class Key<T> {
         }
         String error = outOfRange == OutOfRange.REJECT ? rangeError(value) : null;
         if (error != null) {
-            reporter.add(this, error);
+            reportInvalid(error, reporter);
             return null;
         }
         return value;
@@ -367,7 +391,7 @@ public final class Key<T> {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        reporter.add(this, "must be a whole number" + (isChecked ? ", at least " + min : " of " + unit));
+        reportInvalid("must be a whole number" + (isChecked ? ", at least " + min : " of " + unit), reporter);
         return null;
     }
 
@@ -388,9 +412,10 @@ public final class Key<T> {
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false") || type == Type.TRUE_OR_ANYTHING) {
             return text.equalsIgnoreCase("true");
         }
-        if (type == Type.BOOLEAN) {
+        boolean isOff = isLenient && (OFF.contains(text) || (text.isEmpty() && defaultValue.equals(false)));
+        if (type == Type.BOOLEAN && !isOff) {
             reporter.add(this, "must be true or false" + remedyFor(text));
-        } else if (type == Type.BOOLEAN_OR_FALSE) {
+        } else if (type == Type.BOOLEAN_OR_FALSE || isOff) {
             reporter.warn(this, "is treated as false, like any value other than true in ZooKeeper; use true or false");
         } else if (!text.isEmpty()) {
             reporter.warn(this, "must be true or false; using " + defaultValue);

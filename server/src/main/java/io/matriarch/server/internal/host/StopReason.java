@@ -9,7 +9,7 @@ package io.matriarch.server.internal.host;
  */
 public record StopReason(String text, boolean isClean, int exitCode) {
     public static final int EXIT_UNEXPECTED = 1;
-    static final int EXIT_INVALID = 2;
+    public static final int EXIT_INVALID = 2;
     public static final int EXIT_DATA_DIRECTORY = 3;
     public static final int EXIT_STORAGE = 10;
     static final int EXIT_QUORUM_PORT = 14;

@@ -2,6 +2,7 @@ package io.matriarch.server.internal.monitoring;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
 import io.netty.channel.EventLoop;
@@ -60,10 +61,12 @@ public final class SequenceMonitor {
 
     private List<String> warnings() {
         PeerInspection now = core.get();
-        if (now == null) {
-            return List.of();
-        }
-        return now.tree().sequences().atLeast(WARN_FROM).stream()
+        return now == null ? List.of() : warningsFor(now.tree());
+    }
+
+    /** Returns the warnings about the highest counters of {@code tree}. */
+    public static List<String> warningsFor(DataTree tree) {
+        return tree.sequences().atLeast(WARN_FROM).stream()
                 .limit(MAX_WARNINGS)
                 .map(SequenceMonitor::describe)
                 .toList();

@@ -1,0 +1,64 @@
+package io.matriarch.cli.check;
+
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.terminal.AnsiStyle;
+import io.matriarch.cli.terminal.Progress;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options that {@code adopt} and {@code server --check} share. */
+public final class CheckOptions {
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = ServerHeap.OPTION,
+            paramLabel = "SIZE",
+            description = "Test the limits for this server heap, such as 2g (default: the server's -Xmx).")
+    private @Nullable String heap;
+
+    /** Returns the value of {@code --heap}; null if it is absent. */
+    public @Nullable ServerHeap heap() {
+        if (heap == null) {
+            return null;
+        }
+        long bytes = ServerHeap.parse(heap);
+        if (bytes == 0) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Invalid size '" + heap
+                            + "' for --heap: expected at least 8m, written as for -Xmx, such as 512m or 2g.");
+        }
+        return new ServerHeap(bytes, ServerHeap.OPTION);
+    }
+
+    /** Creates the connection options, which the command declares as another mixin. */
+    public static ConnectionOptions connection() {
+        return new ConnectionOptions(
+                "Their connections and watches are compared with the limits. By default, no server is contacted.");
+    }
+
+    /** Queries the servers that {@code --servers} lists. */
+    public ClientLoad load(ConnectionOptions connection) {
+        if (!connection.hasServers()) {
+            return ClientLoad.UNKNOWN;
+        }
+        try {
+            return ClientLoad.query(
+                    new Network(null, TIMEOUT_MILLIS, connection.client().access()), connection.addresses());
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns a progress display on standard error. */
+    public Progress progress() {
+        return new Progress(spec.commandLine().getErr(), AnsiStyle.isTerminal());
+    }
+}

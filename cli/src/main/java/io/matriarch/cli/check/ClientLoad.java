@@ -1,0 +1,52 @@
+package io.matriarch.cli.check;
+
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.FourLetterWord;
+import io.matriarch.cli.contact.Network;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The load that running servers report, summed up because all clients can move to one server during a migration.
+ *
+ * @param connections null if no server reported them
+ * @param watches null if no server reported them
+ * @param errors one line for each server that could not be queried
+ */
+public record ClientLoad(
+        @Nullable Long connections, @Nullable Long watches, List<String> errors) {
+    /** No server was queried. */
+    public static final ClientLoad UNKNOWN = new ClientLoad(null, null, List.of());
+
+    static ClientLoad query(Network network, List<Address> servers) {
+        StringBuilder responses = new StringBuilder();
+        List<String> errors = new ArrayList<>();
+        for (Address server : new LinkedHashSet<>(servers)) {
+            try {
+                String summary = FourLetterWord.ask(network, server, "srvr");
+                if (sum(summary, "Connections:") == null) {
+                    throw new IOException("the server is not serving clients");
+                }
+                responses.append(summary).append('\n');
+                responses.append(FourLetterWord.ask(network, server, "mntr")).append('\n');
+            } catch (IOException e) {
+                errors.add("The load of " + server + " is not fully counted: " + e.getMessage());
+            }
+        }
+        return new ClientLoad(sum(responses, "Connections:"), sum(responses, "zk_watch_count"), errors);
+    }
+
+    /** Compat: with the Prometheus provider, mntr prints counts as floating-point numbers. */
+    private static @Nullable Long sum(CharSequence responses, String name) {
+        return Pattern.compile("(?m)^" + name + "\\s+([0-9]+(\\.[0-9]+(E[0-9]+)?)?)")
+                .matcher(responses)
+                .results()
+                .map(match -> (long) Double.parseDouble(match.group(1)))
+                .reduce(Long::sum)
+                .orElse(null);
+    }
+}

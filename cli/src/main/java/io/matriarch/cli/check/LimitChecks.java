@@ -1,0 +1,155 @@
+package io.matriarch.cli.check;
+
+import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.server.DryStart;
+import io.matriarch.server.config.ConfigCheck;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Restriction;
+import io.matriarch.server.http.internal.DiskReserve;
+import io.matriarch.server.internal.certificate.HostnameForecast;
+import io.matriarch.server.quorum.QuorumPort;
+import io.matriarch.storage.RealFileSystem;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Tests a valid configuration and its data against every {@link Restriction}. */
+final class LimitChecks {
+    private static final LimitResult PASS = LimitResult.of(Status.PASSED);
+    private static final LimitResult NOT_REACHED = LimitResult.of(Status.UNKNOWN);
+
+    private final ServerConfig config;
+    private final TrialLoad trial;
+    private final ServerHeap heap;
+    private final @Nullable TreeFacts tree;
+    private final MemoryChecks memory;
+    private final List<HostnameForecast.Mismatch> mismatches;
+
+    LimitChecks(
+            ServerConfig config,
+            TrialLoad trial,
+            ServerHeap heap,
+            ClientLoad load,
+            List<HostnameForecast.Mismatch> mismatches) {
+        this.config = config;
+        this.trial = trial;
+        this.heap = heap;
+        this.tree = trial.hasData() ? trial.tree() : null;
+        this.memory = new MemoryChecks(config, heap, tree, load);
+        this.mismatches = mismatches;
+    }
+
+    /** Returns the result for an invalid configuration. One error can hide others, so nothing passes. */
+    static LimitResult testInvalid(ConfigCheck config, Restriction restriction) {
+        List<String> errors = config.refusals().get(restriction.id());
+        return errors == null ? NOT_REACHED : LimitResult.ifAny(Status.REFUSED, errors);
+    }
+
+    LimitResult test(Restriction restriction) {
+        if (restriction == trial.cause()) {
+            return LimitResult.of(Status.REFUSED, String.valueOf(trial.start().refusal()));
+        }
+        return switch (restriction) {
+            case DATA_PATH, MEMBERSHIP, RECONFIG_DIRECTORY, PLUGIN, IGNORED_SECURITY, MISPLACED_DATA -> PASS;
+            case SECURITY_SETUP, DAMAGED_HISTORY -> trial.tree() == null ? NOT_REACHED : PASS;
+            case CERTIFICATE_HOST -> certificates();
+            case REPLACED_FILES -> replacedFiles();
+            case VOLUME -> VolumeCheck.of(config, new RealFileSystem());
+            // Taking the lock, even briefly, could keep a server from starting.
+            case DIRECTORY_LOCK -> LimitResult.unknown("the previous server must have exited");
+            case HEAP_SIZE ->
+                tree == null || (heap.loadBytes() > heap.bytes() && tree.heapBytes() > heap.bytes() / 2)
+                        ? NOT_REACHED
+                        : PASS;
+            case TREE_SIZE -> memory.treeSize();
+            case LISTING_SIZE -> memory.listingSize();
+            case SESSIONS -> memory.sessions();
+            case CONNECTIONS -> memory.connections();
+            case WATCHES -> memory.watches();
+            case CLIENT_BUFFERS -> memory.clientBuffers();
+            case REPLICATION_BUFFERS -> memory.replicationBuffers();
+            case SEQUENCE_COUNTER ->
+                tree == null ? NOT_REACHED : LimitResult.ifAny(Status.WARNING, tree.sequenceWarnings());
+            case TRANSACTION_SIZE -> transactionSize();
+            case INVALID_REQUESTS -> LimitResult.unknown("depends on the clients");
+            case ADMIN_ACCESS ->
+                config.admin().isEnabled() && config.admin().enforcesClientAccess() ? adminAccess() : PASS;
+            case ADMIN_REQUESTS -> LimitResult.unknown("depends on the monitoring tools");
+            case RESTORE_SPACE ->
+                config.admin().isEnabled() && config.get(ConfigKeys.ADMIN_RESTORE) ? restoreSpace() : PASS;
+            case PEER_RELEASE -> inEnsemble("run adopt on each ZooKeeper server");
+            case PEER_CONNECTIONS -> peerConnections();
+            case LEADER_TIMEOUT ->
+                config.leadership().heartbeat().isEnabled()
+                        ? inEnsemble("a leader that pauses for "
+                                + config.leadership().heartbeat().minMillis() + " ms can be replaced")
+                        : PASS;
+            case EMPTY_VOTER -> tree != null ? PASS : inEnsemble("without data, this server may wait for all voters");
+            case DIFFERENT_DATA -> inEnsemble("run matriarch ensemble verify");
+        };
+    }
+
+    private LimitResult inEnsemble(String detail) {
+        return config.isStandalone() ? PASS : LimitResult.unknown(detail);
+    }
+
+    private LimitResult certificates() {
+        if (mismatches.isEmpty() && trial.cause() == Restriction.SECURITY_SETUP) {
+            return NOT_REACHED;
+        }
+        boolean isCertain = mismatches.stream().anyMatch(HostnameForecast.Mismatch::isCertain);
+        return LimitResult.ifAny(
+                isCertain ? Status.EXCEEDED : Status.WARNING,
+                mismatches.stream().map(HostnameForecast.Mismatch::description).toList());
+    }
+
+    private LimitResult replacedFiles() {
+        DryStart.Database database = trial.start().database();
+        if (database == null) {
+            return NOT_REACHED;
+        }
+        return database.isTrusted()
+                ? PASS
+                : LimitResult.of(
+                        Status.WARNING,
+                        "This server does not vote until a leader has sent it the data. To start without data, create an empty file named initialize in "
+                                + config.dataDir() + ".");
+    }
+
+    private LimitResult transactionSize() {
+        long limit = config.maxTxnBytes();
+        boolean isCapped = config.juteMaxBuffer() > limit;
+        String detail = isCapped
+                ? "Writes above " + ServerHeap.format(limit) + " fail, although jute.maxbuffer is larger. Split them."
+                : "limit " + ServerHeap.format(limit);
+        return new LimitResult(isCapped ? Status.WARNING : Status.UNKNOWN, List.of(detail), null, limit);
+    }
+
+    private LimitResult adminAccess() {
+        TreeFacts loaded = trial.tree();
+        if (loaded != null && loaded.adminDenial() != null) {
+            return LimitResult.of(
+                    Status.WARNING, "Some admin commands need credentials, because " + loaded.adminDenial());
+        }
+        return tree == null ? NOT_REACHED : LimitResult.of(Status.PASSED, "for callers that can reach the client port");
+    }
+
+    private LimitResult restoreSpace() {
+        try {
+            DiskReserve.require(config.dataDir(), tree == null ? 0 : tree.heapBytes());
+            return memory.restoreSize();
+        } catch (DiskReserve.ExceededException e) {
+            return LimitResult.of(Status.WARNING, "The admin port may reject a restore. " + e.getMessage());
+        }
+    }
+
+    private LimitResult peerConnections() {
+        int peers = config.members().size() - 1;
+        return peers <= QuorumPort.MAX_ACCEPTED
+                ? PASS
+                : LimitResult.of(
+                        config.observers().masterPort() > 0 ? Status.UNKNOWN : Status.EXCEEDED,
+                        "A leader accepts " + QuorumPort.MAX_ACCEPTED + " of the " + peers
+                                + " other servers. The rest need observerMasterPort.");
+    }
+}

@@ -1,0 +1,155 @@
+package io.matriarch.cli.check;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.server.config.internal.Restriction;
+import io.matriarch.server.internal.host.StopReason;
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+
+/**
+ * Runs a {@link TrialLoad} in a JVM that has the server's heap. The result then does not depend on the heap of the command, and running out
+ * of memory is a finding. The request goes through standard input, because system properties can contain passwords.
+ */
+final class LoadProcess {
+    private static final String PROGRESS = "progress ";
+    private static final String RESULT = "result ";
+    private static final long PROGRESS_NANOS = 100_000_000;
+
+    /** The exit code of -XX:+ExitOnOutOfMemoryError. */
+    private static final int EXIT_OUT_OF_MEMORY = 3;
+
+    /** The exit code of a server that runs out of memory. */
+    private static final int EXIT_KILLED = 137;
+
+    private final PrintStream out =
+            new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    private long reportedNanos = System.nanoTime() - PROGRESS_NANOS;
+
+    /** The configuration, and the system properties of the command. */
+    record LoadRequest(ConfigSource source, Map<String, String> properties) {}
+
+    private LoadProcess() {}
+
+    static TrialLoad run(ConfigSource source, ServerHeap heap, LongConsumer progress) {
+        try {
+            Process process = builder(heap).start();
+            try {
+                send(process, source);
+                return receive(process, heap, progress);
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            return notLoaded(heap, e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return notLoaded(heap, "interrupted");
+        }
+    }
+
+    /** Uses those of the launcher's options that decide how much data fits. */
+    private static ProcessBuilder builder(ServerHeap heap) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + heap.loadBytes(),
+                "-XX:MaxNewSize=96m",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Xlog:disable"));
+        if (Runtime.version().feature() >= 25) {
+            command.add("-XX:+UseCompactObjectHeaders");
+        }
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), LoadProcess.class.getName()));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // These could override the heap, or start an agent that binds a port.
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        return builder;
+    }
+
+    private static void send(Process process, ConfigSource source) throws IOException {
+        Map<String, String> properties = new HashMap<>();
+        System.getProperties().stringPropertyNames().forEach(name -> properties.put(name, System.getProperty(name)));
+        // PrintStream ignores a broken pipe. The output of a JVM that did not start has the reason.
+        new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8)
+                .println(new JsonMapper().writeValueAsString(new LoadRequest(source, properties)));
+    }
+
+    private static TrialLoad receive(Process process, ServerHeap heap, LongConsumer progress)
+            throws IOException, InterruptedException {
+        String last = "no output";
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(RESULT)) {
+                    process.waitFor();
+                    return new JsonMapper().readValue(line.substring(RESULT.length()), TrialLoad.class);
+                } else if (line.matches(PROGRESS + "[0-9]+")) {
+                    progress.accept(Long.parseLong(line.substring(PROGRESS.length())));
+                } else if (!line.startsWith("\t")) {
+                    last = line;
+                }
+            }
+        }
+        int exitCode = process.waitFor();
+        return exitCode == EXIT_OUT_OF_MEMORY
+                ? TrialLoad.failed(
+                        Restriction.HEAP_SIZE,
+                        "The database does not fit in a heap of " + heap
+                                + ". Raise -Xmx. To find the size that it needs, repeat this command with a larger --heap.",
+                        EXIT_KILLED)
+                : notLoaded(heap, "exit code " + exitCode + ", " + last);
+    }
+
+    private static TrialLoad notLoaded(ServerHeap heap, String reason) {
+        return TrialLoad.failed(
+                null,
+                "A JVM with a heap of " + heap + " could not load the database: " + reason
+                        + ". Check the free memory, or run this command on a copy of the files on another machine.",
+                StopReason.EXIT_UNEXPECTED);
+    }
+
+    /** Reads one request and prints the progress and the result. */
+    public static void main(String[] args) throws IOException {
+        preferAsOomVictim();
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        LoadRequest request = new JsonMapper().readValue(in.readLine(), LoadRequest.class);
+        request.properties().forEach(System.getProperties()::putIfAbsent);
+        LoadProcess process = new LoadProcess();
+        TrialLoad load = TrialLoad.inThisProcess(
+                request.source().read().config().orElseThrow(), (records, heapBytes) -> process.report(records));
+        process.out.println(RESULT + new JsonMapper().writeValueAsString(load));
+        // A custom authentication scheme may have started threads.
+        System.exit(0);
+    }
+
+    private void report(long records) {
+        if (System.nanoTime() - reportedNanos >= PROGRESS_NANOS) {
+            reportedNanos = System.nanoTime();
+            out.println(PROGRESS + records);
+            if (out.checkError()) {
+                throw new IllegalStateException("the command that started this process has exited");
+            }
+        }
+    }
+
+    /** If the machine runs out of memory, Linux must kill this process and not the running server. */
+    private static void preferAsOomVictim() {
+        try {
+            Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000", StandardOpenOption.WRITE);
+        } catch (IOException notLinux) {
+            // Other systems have no such setting.
+        }
+    }
+}

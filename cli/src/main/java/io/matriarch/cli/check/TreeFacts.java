@@ -1,0 +1,67 @@
+package io.matriarch.cli.check;
+
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeView;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.admin.AdminPort;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.monitoring.SequenceMonitor;
+import io.matriarch.wire.JuteWriter;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The measurements of a recovered tree that the limits apply to.
+ *
+ * @param listing the request that has the largest response
+ * @param meanPathLength the average length of a path, in characters
+ * @param adminDenial why the admin port would deny commands to an anonymous caller, or null
+ */
+record TreeFacts(
+        long heapBytes,
+        int sessions,
+        String listing,
+        long listingBytes,
+        int meanPathLength,
+        List<String> sequenceWarnings,
+        @Nullable String adminDenial) {
+    static TreeFacts of(ServerConfig config, DataTree tree) {
+        Znode root = Objects.requireNonNull(tree.find("/"));
+        String listing = "getChildren of /";
+        long listingBytes = root.childNamesBytes();
+        long pathLengths = listingBytes;
+        try (TreeView view = tree.view()) {
+            for (Iterator<Znode> nodes = view.below(root, true); nodes.hasNext(); ) {
+                Znode node = nodes.next();
+                long bytes = node.childNamesBytes();
+                if (bytes > 0) {
+                    pathLengths +=
+                            bytes + (long) node.childCount() * (node.path().length() + 1 - Integer.BYTES);
+                }
+                if (bytes > listingBytes) {
+                    listing = "getChildren of " + node.path();
+                    listingBytes = bytes;
+                }
+            }
+        }
+        for (long session : tree.ephemeralOwners()) {
+            long bytes = tree.ephemeralNodes(session).stream()
+                    .mapToLong(node -> JuteWriter.sizeOf(node.path()))
+                    .sum();
+            if (bytes > listingBytes) {
+                listing = "getEphemerals of session 0x" + Long.toHexString(session);
+                listingBytes = bytes;
+            }
+        }
+        return new TreeFacts(
+                tree.heapBytes(),
+                tree.sessionCount(),
+                listing,
+                listingBytes,
+                (int) (pathLengths / tree.nodeCount()),
+                SequenceMonitor.warningsFor(tree),
+                AdminPort.whyRestricted(config, tree));
+    }
+}
