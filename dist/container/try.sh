@@ -163,7 +163,7 @@ run 0 clients -d --entrypoint sleep localhost/matriarch:1 infinity > /dev/null
 podman exec clients "${shell[@]}" create /w x > /dev/null 2>&1
 podman exec clients bash -c 'while [ ! -e /tmp/enough ]; do
     while [ ! -e /tmp/enough ]; do echo "create -s /w/x x" && sleep 0.05 || break; done | "$@"
-done' writer "${shell[@]}" > "$work/written" 2> "$work/problems" &
+done' writer "${shell[@]}" > /dev/null 2> "$work/written" &
 writer=$!
 written() { grep -c '^Created /w/x' "$work/written" || true; }
 # goes_on WHAT: waits until 20 more writes succeed.

@@ -1,5 +1,5 @@
 /**
- * Compat: main classes that ZooKeeper's scripts and wrappers start by name. They replace ZooKeeper's classes in the tarball's jar, and are
+ * Compat: the additions to ZooKeeper's shell, which need its package-private members. They exist only in the tarball's jar, and are
  * never published as a Maven artifact. Source: SURFACE-10. May use: all modules.
  */
 @NullMarked

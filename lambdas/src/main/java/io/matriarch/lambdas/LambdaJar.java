@@ -27,6 +27,7 @@ public final class LambdaJar {
             throw new IllegalArgumentException("usage: LambdaJar FROM.jar TO.jar");
         }
         Map<String, byte[]> entries = read(Path.of(arguments[0]));
+        ZkCliHooks.apply(entries);
         List<byte[]> matriarchClasses = entries.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(MATRIARCH_PREFIX)
                         && entry.getKey().endsWith(CLASS))

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.ZooKeeper;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
@@ -18,10 +19,15 @@ final class Completion implements Completer {
     /** The maximum number of paths to suggest. */
     private static final int MAX_OFFERED = 500;
 
-    private final Shell shell;
+    private final ClientSource client;
 
-    Completion(Shell shell) {
-        this.shell = shell;
+    /** Supplies the client of the current session. */
+    interface ClientSource {
+        ZooKeeper get() throws ShellException;
+    }
+
+    Completion(ClientSource client) {
+        this.client = client;
     }
 
     @Override
@@ -61,7 +67,7 @@ final class Completion implements Completer {
     private List<String> children(String parent) {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
         try {
-            shell.zooKeeper()
+            client.get()
                     .getChildren(
                             parent,
                             false,

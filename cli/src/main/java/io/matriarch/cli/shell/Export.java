@@ -66,7 +66,7 @@ final class Export implements Verb {
             throw ShellException.failed("FILE_EXISTS", file + " already exists; use -o to overwrite it");
         }
         boolean isChrooted = new ConnectStringParser(shell.session().servers()).getChrootPath() != null;
-        PipelinedRequests requests = new PipelinedRequests(shell.zooKeeper());
+        PipelinedRequests requests = new PipelinedRequests(shell.session().standardClient());
         try (SubtreeWriter writer = SubtreeWriter.create(file, root)) {
             walk(requests, writer, isChrooted ? "" : ZooDefs.ZOOKEEPER_NODE_SUBTREE);
             writer.commit();

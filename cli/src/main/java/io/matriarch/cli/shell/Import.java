@@ -49,9 +49,9 @@ final class Import implements Verb {
                     file,
                     target,
                     acl == null ? null : AclText.parse(acl),
-                    shell.zooKeeper().getClientConfig());
+                    shell.session().standardClient().getClientConfig());
             Importer importer = new Importer(
-                    shell.zooKeeper(),
+                    shell.session().standardClient(),
                     source,
                     overwrites
                             ? Importer.OnDifference.OVERWRITE

@@ -2,73 +2,132 @@ package io.matriarch.cli.shell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Splits a line into words at whitespace, except inside "…" or '…'. Outside '…', a backslash escapes the next character. {@code ""} is an
- * empty word.
+ * Splits a line into words by the rules under "Quoting" in docs/shell.md. Quotation marks and backslashes are also common in data, so they
+ * are removed only where they serve as quoting.
  */
 final class LineTokenizer {
     private final String line;
-    private final List<String> words = new ArrayList<>();
-    private final StringBuilder word = new StringBuilder();
-    private boolean isInWord;
+    private final Consumer<String> warnings;
     private int at;
 
-    private LineTokenizer(String line) {
+    private LineTokenizer(String line, Consumer<String> warnings) {
         this.line = line;
+        this.warnings = warnings;
     }
 
-    /** Splits {@code line}. */
-    static List<String> of(String line) throws ShellException {
-        LineTokenizer words = new LineTokenizer(line);
-        words.split();
-        return words.words;
+    /** Splits {@code line}. Reports each word that loses characters that may be data to {@code warnings}. */
+    static List<String> of(String line, Consumer<String> warnings) throws ShellException {
+        // Undecodable bytes from a script or a terminal arrive as this character.
+        int replaced = line.indexOf(0xfffd);
+        if (replaced >= 0) {
+            throw ShellException.usage("invalid UTF-8 or the replacement character U+FFFD at column " + (replaced + 1)
+                    + "; convert the input to UTF-8, or pass the data as base64 with set -b");
+        }
+        return new LineTokenizer(line, warnings).split();
     }
 
-    private void split() throws ShellException {
+    private List<String> split() throws ShellException {
+        List<String> words = new ArrayList<>();
         while (at < line.length()) {
-            char c = line.charAt(at++);
-            if (Character.isWhitespace(c)) {
-                end();
+            int start = at;
+            if (isSeparator(line.charAt(at))) {
+                at++;
             } else {
-                isInWord = true;
-                take(c);
+                words.add(skipJson() ? line.substring(start, at) : word());
             }
         }
-        end();
+        return words;
     }
 
-    private void take(char c) throws ShellException {
-        if (c == '\\') {
-            word.append(next("the line ends with a backslash; use \\\\ for a literal backslash"));
-        } else if (c == '"' || c == '\'') {
-            quoted(c);
-        } else {
-            word.append(c);
+    /** Advances past the next word if it is enclosed in balanced braces or brackets. */
+    private boolean skipJson() {
+        if ("{[".indexOf(line.charAt(at)) < 0) {
+            return false;
         }
+        int end = at;
+        int depth = 0;
+        boolean isInString = false;
+        do {
+            char c = line.charAt(end++);
+            if (c == '\\') {
+                if (!isInString) {
+                    // The user has escaped the value, as in {\"a\":1}.
+                    return false;
+                }
+                end++;
+            } else if (c == '"') {
+                isInString = !isInString;
+            } else if (!isInString && (c == '{' || c == '[')) {
+                depth++;
+            } else if (!isInString && (c == '}' || c == ']')) {
+                depth--;
+            }
+        } while (depth > 0 && end < line.length());
+        if (depth > 0 || !isWordEnd(end)) {
+            return false;
+        }
+        at = end;
+        return true;
     }
 
-    private void quoted(char quote) throws ShellException {
-        String open = "the quotation mark " + quote + " at column " + at + " is never closed";
-        char c = next(open);
-        while (c != quote) {
-            word.append(c == '\\' && quote == '"' ? next(open) : c);
-            c = next(open);
+    private String word() throws ShellException {
+        int start = at;
+        StringBuilder unquoted = new StringBuilder();
+        boolean hasQuotes = false;
+        boolean hasBareText = false;
+        boolean hasBareBackslash = false;
+        while (!isWordEnd(at)) {
+            char c = line.charAt(at++);
+            if (c == '"' || c == '\'') {
+                hasQuotes = true;
+                quoted(c, unquoted);
+            } else if (c == '\\' && at == line.length()) {
+                throw ShellException.usage("the line ends with a backslash; use \\\\ for a literal backslash");
+            } else if (c == '\\' && isEscapable()) {
+                unquoted.append(line.charAt(at++));
+            } else {
+                hasBareText = true;
+                hasBareBackslash |= c == '\\';
+                unquoted.append(c);
+            }
         }
+        if (hasBareBackslash || (hasQuotes && hasBareText)) {
+            String typed = line.substring(start, at);
+            if (typed.chars().noneMatch(LineTokenizer::isSeparator)) {
+                return typed;
+            }
+            // The argument may be a password, so the warning does not repeat it.
+            warnings.accept("removed the quoting inside the argument at column " + (start + 1)
+                    + "; to keep every character, put the whole argument in single quotes");
+        }
+        return unquoted.toString();
     }
 
-    private char next(String otherwise) throws ShellException {
-        if (at == line.length()) {
-            throw ShellException.usage(otherwise);
+    private void quoted(char quote, StringBuilder word) throws ShellException {
+        int column = at;
+        while (at < line.length()) {
+            char c = line.charAt(at++);
+            if (c == quote) {
+                return;
+            }
+            word.append(c == '\\' && quote == '"' && isEscapable() ? line.charAt(at++) : c);
         }
-        return line.charAt(at++);
+        throw ShellException.usage("the quotation mark " + quote + " at column " + column + " is never closed");
     }
 
-    private void end() {
-        if (isInWord) {
-            words.add(word.toString());
-            word.setLength(0);
-            isInWord = false;
-        }
+    private boolean isEscapable() {
+        return at < line.length() && (isSeparator(line.charAt(at)) || "\"'\\".indexOf(line.charAt(at)) >= 0);
+    }
+
+    private boolean isWordEnd(int index) {
+        return index == line.length() || isSeparator(line.charAt(index));
+    }
+
+    /** Other Unicode spaces are data. */
+    private static boolean isSeparator(int c) {
+        return c == ' ' || c == '\t' || c == '\r' || c == '\n';
     }
 }

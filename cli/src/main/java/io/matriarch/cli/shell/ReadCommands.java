@@ -143,6 +143,11 @@ final class ReadCommands {
             Screen screen = shell.screen();
             Map<String, Object> fields = fields();
             StoredBytes.into(fields, bytes);
+            if (form == StoredBytes.Form.TEXT
+                    && bytes != null
+                    && StoredBytes.utf8(bytes).isEmpty()) {
+                screen.remark("The data is not valid UTF-8; use get -b or get -x to see the exact bytes");
+            }
             String text = screen.safe(StoredBytes.text(bytes, form));
             if (withStat) {
                 fields.put("stat", StatLines.fields(stat));

@@ -77,6 +77,12 @@ final class Screen {
         }
     }
 
+    /** Prints a warning to standard error, also in JSON mode. */
+    synchronized void warn(String text) {
+        err.println(isJson() ? json(Map.of("warning", text)) : Wrapping.atTerminal("Warning: " + text));
+        err.flush();
+    }
+
     /** Prints an error to standard error. */
     synchronized void failed(String kind, String text) {
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -21,9 +21,9 @@ final class Script {
         String line = lines.readLine();
         while (line != null && !shell.isOver()) {
             number++;
-            String command = line.strip();
+            String command = line.stripLeading();
             if (!command.isEmpty() && !command.startsWith("#")) {
-                int outcome = shell.execute(command, "line " + number + ": ");
+                int outcome = shell.execute(line, "line " + number + ": ");
                 status = status == Shell.OK ? outcome : status;
                 if (outcome != Shell.OK && !isKeepingGoing) {
                     return status;

@@ -13,6 +13,7 @@ import org.apache.zookeeper.KeeperException.AuthFailedException;
 import org.apache.zookeeper.KeeperException.SessionClosedRequireAuthException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeper.States;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class Session implements AutoCloseable {
     private final ConnectOptions terms;
     private String servers;
     private volatile @Nullable BatchClient zooKeeper;
+    private @Nullable ZooKeeper borrowed;
     private volatile boolean printsWatches = true;
 
     /**
@@ -43,6 +45,20 @@ final class Session implements AutoCloseable {
         this.screen = screen;
         this.terms = terms;
         this.servers = servers;
+    }
+
+    /** Wraps the caller's client for commands that need only {@link #standardClient}. The caller closes the client. */
+    static Session borrowing(ZooKeeper client, Screen screen, String servers) {
+        int timeoutMillis = client.getSessionTimeout();
+        Session session = new Session(
+                screen, new ConnectOptions(timeoutMillis, timeoutMillis, false, false, ClientAccess.plain()), servers);
+        session.borrowed = client;
+        return session;
+    }
+
+    /** Returns the client for commands that use no batch operations. */
+    ZooKeeper standardClient() throws ShellException {
+        return borrowed != null ? borrowed : zooKeeper();
     }
 
     String servers() {

@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.batch.BatchClient;
+import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,9 +77,9 @@ final class Shell {
     /** Like {@link #execute(String)}, but prefixes error messages with {@code where}. */
     int execute(String line, String where) {
         try {
-            List<String> words = LineTokenizer.of(line);
+            List<String> words = LineTokenizer.of(line, warning -> screen.warn(where + warning));
             if (!words.isEmpty()) {
-                history.add(line.strip());
+                history.add(line.stripLeading());
                 run(words);
             }
             return OK;
@@ -104,7 +105,7 @@ final class Shell {
 
     /** Executes a line from the history for {@code redo}. */
     void again(String line) throws ShellException, InterruptedException {
-        run(LineTokenizer.of(line));
+        run(LineTokenizer.of(line, screen::warn));
     }
 
     private int failed(ShellException e, String where) {
@@ -117,11 +118,13 @@ final class Shell {
         Entry entry = Verbs.named(name)
                 .orElseThrow(() -> ShellException.usage(
                         "unknown command '" + name + "'" + nearest(name) + "; run help for a list"));
+        if (entry.name().equals("create") && words.indexOf("--") == words.size() - 1) {
+            // The parser would drop the word, and the znode would have no data.
+            throw ShellException.usage("create: nothing follows --; remove it, or write -- -- to store two hyphens");
+        }
         Verb verb = entry.verb().get();
         try {
-            new CommandLine(verb)
-                    .setExpandAtFiles(false)
-                    .setTrimQuotes(false)
+            ParserSettings.apply(new CommandLine(verb))
                     .parseArgs(words.subList(1, words.size()).toArray(new String[0]));
             verb.run(this);
         } catch (ParameterException e) {

@@ -48,7 +48,8 @@ final class StoredBytes {
         }
     }
 
-    private static Optional<String> utf8(byte[] bytes) {
+    /** Decodes the data; empty if it is not valid UTF-8. */
+    static Optional<String> utf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()

@@ -69,7 +69,7 @@ final class Verbs {
         add(
                 "create",
                 "create [-s] [-e] [-c] [-t TTL] PATH [DATA] [ACL]",
-                "Create a znode; -s sequential, -e ephemeral, -c container, -t TTL in ms.",
+                "Create a znode; -s sequential, -e ephemeral, -c container, -t TTL, such as 30s.",
                 WriteCommands.Create::new);
         add(
                 "set",

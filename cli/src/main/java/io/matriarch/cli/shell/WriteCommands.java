@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.batch.BatchClient;
+import io.matriarch.cli.option.TimeSpan;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -42,7 +43,7 @@ final class WriteCommands {
         @Option(names = "-c")
         private boolean isContainer;
 
-        @Option(names = "-t", paramLabel = "TTL")
+        @Option(names = "-t", paramLabel = "TTL", converter = TimeSpan.OrMillis.class)
         private long ttlMillis = -1;
 
         @Parameters(index = "0", paramLabel = "PATH")

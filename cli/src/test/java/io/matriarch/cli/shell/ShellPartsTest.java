@@ -50,7 +50,7 @@ class ShellPartsTest {
         List<Candidate> candidates = new ArrayList<>();
         DefaultParser parser = new DefaultParser();
         try (DumbTerminal terminal = new DumbTerminal(InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
-            new Completion(shell)
+            new Completion(session::standardClient)
                     .complete(
                             new LineReaderImpl(terminal),
                             parser.parse(line, line.length(), Parser.ParseContext.COMPLETE),

@@ -1,0 +1,107 @@
+package io.matriarch.cli.shell;
+
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jline.reader.Completer;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.LineReader;
+import org.jline.reader.LineReaderBuilder;
+import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.DefaultParser;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Reads lines from the terminal, with editing, completion and a persistent history. */
+public final class LineEditor implements AutoCloseable {
+    private final Terminal terminal;
+    private final LineReader reader;
+
+    /** Opens the terminal. Until it is closed, Ctrl-C outside {@link #read} interrupts the calling thread. */
+    public LineEditor(Completer completer) throws IOException {
+        selectProvider();
+        terminal = TerminalBuilder.builder().system(true).dumb(true).build();
+        reader = reader(terminal, completer);
+        Thread worker = Thread.currentThread();
+        terminal.handle(Terminal.Signal.INT, signal -> worker.interrupt());
+    }
+
+    /** Returns whether standard input and standard output are both a terminal. */
+    @SuppressWarnings("SystemConsoleNull")
+    public static boolean hasTerminal() {
+        Console console = System.console();
+        try {
+            // Java 22 to 24 also have a console for pipes.
+            return console != null
+                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException beforeJava22) {
+            return true;
+        }
+    }
+
+    private static void selectProvider() {
+        if (Runtime.version().feature() >= 24) {
+            // These JVMs print warnings when JLine loads its native library. This provider runs stty instead.
+            System.getProperties().putIfAbsent(TerminalBuilder.PROP_PROVIDER, TerminalBuilder.PROP_PROVIDER_EXEC);
+            System.getProperties().putIfAbsent(TerminalBuilder.PROP_JNI, "false");
+            System.getProperties().putIfAbsent(TerminalBuilder.PROP_REDIRECT_PIPE_CREATION_MODE, "reflection");
+        }
+    }
+
+    /** Returns the entered text; empty after Ctrl-C, and null at the end of the input. */
+    public @Nullable String read(String prompt) {
+        try {
+            return reader.readLine(prompt);
+        } catch (UserInterruptException e) {
+            return "";
+        } catch (EndOfFileException e) {
+            return null;
+        }
+    }
+
+    void printAbove(String text) {
+        reader.printAbove(text);
+    }
+
+    @Override
+    public void close() throws IOException {
+        terminal.close();
+    }
+
+    private static LineReader reader(Terminal terminal, Completer completer) {
+        DefaultParser parser = new DefaultParser();
+        LineReaderBuilder builder = LineReaderBuilder.builder()
+                .appName("matriarch")
+                .terminal(terminal)
+                .parser(parser)
+                .completer(completer)
+                // Data may contain exclamation marks and backslashes.
+                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+                .option(LineReader.Option.CASE_INSENSITIVE, true)
+                // Keep credentials out of the history.
+                .variable(LineReader.HISTORY_IGNORE, "addauth*:ADDAUTH*: *");
+        Path history = historyFile();
+        if (history != null) {
+            builder.variable(LineReader.HISTORY_FILE, history);
+        }
+        return builder.build();
+    }
+
+    /**
+     * Returns {@code $XDG_STATE_HOME/matriarch/shell_history}, by default under {@code ~/.local/state}; null if the directory cannot be
+     * created.
+     */
+    private static @Nullable Path historyFile() {
+        String state = System.getenv("XDG_STATE_HOME");
+        Path directory = state == null || state.isEmpty()
+                ? Path.of(System.getProperty("user.home"), ".local", "state")
+                : Path.of(state);
+        try {
+            return Files.createDirectories(directory.resolve("matriarch")).resolve("shell_history");
+        } catch (IOException e) {
+            return null;
+        }
+    }
+}

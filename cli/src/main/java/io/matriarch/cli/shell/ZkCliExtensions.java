@@ -1,0 +1,43 @@
+package io.matriarch.cli.shell;
+
+import io.matriarch.cli.terminal.AnsiStyle;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.zookeeper.ZooKeeper;
+import org.jline.reader.Completer;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The features of {@code matriarch shell} that zkCli.sh adds to ZooKeeper's own shell. They use that shell's session. */
+public final class ZkCliExtensions {
+    private ZkCliExtensions() {}
+
+    /** Returns whether {@code matriarch shell} has this option, which may be abbreviated or have an attached value. */
+    public static boolean isShellOption(String argument) {
+        String typed = argument.split("=", 2)[0];
+        boolean isLong = typed.matches("--.+");
+        return CommandSpec.forAnnotatedObject(new ShellCommand()).optionsMap().keySet().stream()
+                .anyMatch(name -> isLong ? name.startsWith(typed) : name.equals(typed));
+    }
+
+    /** Resolves aliases and differences in case. Returns empty if {@code matriarch shell} has no such command. */
+    public static Optional<String> commandName(String typed) {
+        return Verbs.named(typed).map(Verbs.Entry::name);
+    }
+
+    /** Runs {@code export} or {@code import}, prints the outcome and returns the exit code. The client stays open. */
+    @SuppressWarnings("DefaultCharset") // the same encoding as the output of zkCli's commands
+    public static int transfer(List<String> words, ZooKeeper client, String servers) {
+        Screen screen = new Screen(
+                new PrintWriter(System.out), new PrintWriter(System.err), Screen.Style.PLAIN, AnsiStyle.isTerminal());
+        try (Session session = Session.borrowing(client, screen, servers)) {
+            return new Shell(session, screen, "").execute(words);
+        }
+    }
+
+    /** Returns a completer that looks up paths with the current {@code client}. */
+    public static Completer completer(Supplier<ZooKeeper> client) {
+        return new Completion(client::get);
+    }
+}
