@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,7 +159,13 @@ public final class ConfigurationFiles {
     private String agreedText(String path) throws IOException {
         String text = text(path);
         int end = text.indexOf(TO_JOIN);
-        return end < 0 ? text : text.substring(0, end);
+        // Compat: in a handwritten file, the last line with a key counts, and a group may end with a colon.
+        Map<String, String> lines = new TreeMap<>();
+        for (String line : (end < 0 ? text : text.substring(0, end)).lines().toList()) {
+            String key = line.split("=", 2)[0].strip();
+            lines.put(key, key.startsWith("group.") ? line.replaceFirst(":+\\s*$", "") : line);
+        }
+        return String.join("\n", lines.values());
     }
 
     /** Compat: the lines are sorted, and the version is in the file name instead of a line. */
@@ -173,7 +181,7 @@ public final class ConfigurationFiles {
         try {
             return path.contains(DYNAMIC) ? Long.parseLong(path.substring(dot + 1), 16) : 0;
         } catch (NumberFormatException e) {
-            throw new StorageException(path + ": the file name must end with the version in hexadecimal", e);
+            return 0; // Compat: ZooKeeper accepts any file name
         }
     }
 

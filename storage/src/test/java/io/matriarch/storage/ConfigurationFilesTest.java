@@ -277,4 +277,14 @@ class ConfigurationFilesTest {
             }
         }
     }
+
+    @Test
+    void aHandwrittenDynamicFileIsReadAsZooKeeperReadsIt() {
+        MemoryFileSystem files = new MemoryFileSystem();
+        write(files, CFG, "dynamicConfigFile=/conf/zoo.dynamic.cfg\n");
+        write(files, "/conf/zoo.dynamic.cfg", "server.1=a:1:2\nserver.2=x:1:2\nserver.2 = b:1:2\ngroup.1=1:2:\n");
+
+        assertThat(open(files).readAgreed())
+                .isEqualTo(Configuration.parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2"));
+    }
 }
