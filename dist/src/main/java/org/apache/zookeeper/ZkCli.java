@@ -1,6 +1,7 @@
 package org.apache.zookeeper;
 
 import io.matriarch.cli.Start;
+import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.shell.LineEditor;
 import io.matriarch.cli.shell.ZkCliExtensions;
 import java.io.BufferedReader;
@@ -35,6 +36,7 @@ final class ZkCli {
 
     /** Replaces {@link ZooKeeperMain#main}. */
     static void start(String[] arguments) throws IOException, InterruptedException {
+        ArgumentEncoding.exitIfDamaged(arguments);
         if (hasMatriarchOption(arguments)) {
             Start.main(Stream.concat(Stream.of("shell"), Stream.of(arguments)).toArray(String[]::new));
         } else {

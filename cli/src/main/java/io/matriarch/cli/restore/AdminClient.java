@@ -18,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import javax.net.ssl.HttpsURLConnection;
-import org.apache.zookeeper.common.ClientX509Util;
-import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands to the admin port of one server. */
@@ -166,11 +164,10 @@ final class AdminClient {
         connection.setReadTimeout(readTimeoutMillis);
         connection.setRequestProperty("Connection", "close");
         if (connection instanceof HttpsURLConnection https) {
-            try (ClientX509Util stores = new ClientX509Util()) {
-                https.setSSLSocketFactory(
-                        stores.createSSLContext(network.access().settings()).getSocketFactory());
-            } catch (X509Exception.SSLContextException e) {
-                throw new RestoreException("invalid TLS settings in --client-configuration: " + e.getMessage(), e);
+            try {
+                https.setSSLSocketFactory(network.access().httpsContext().getSocketFactory());
+            } catch (IOException e) {
+                throw new RestoreException(String.valueOf(e.getMessage()), e);
             }
         }
         return connection;
