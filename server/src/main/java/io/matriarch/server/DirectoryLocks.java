@@ -31,11 +31,13 @@ public final class DirectoryLocks implements AutoCloseable {
     /** Compat: the PID file that ZooKeeper's zkServer.sh writes. */
     private static final String APACHE_PID_FILE = "zookeeper_server.pid";
 
+    private static final String VERSIONED = "version-2";
     private static final int MAX_PID_BYTES = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocks.class);
 
     private final List<Closeable> held = new ArrayList<>();
+    private final List<Path> locked = new ArrayList<>();
     private final FileSystem files;
 
     private DirectoryLocks(FileSystem files) {
@@ -86,12 +88,11 @@ public final class DirectoryLocks implements AutoCloseable {
         Path first = isLink ? dataLogDir : dataDir;
         Path second = isLink ? dataDir : dataLogDir;
         try {
-            if (!tryLock(first)) {
-                return normal(first);
-            }
-            if (!files.isSameDirectory(first.toString(), second.toString()) && !tryLock(second)) {
-                close();
-                return normal(second);
+            for (Path directory : List.of(first, second)) {
+                if (!placesFor(directory).stream().allMatch(this::tryLock)) {
+                    close();
+                    return normal(directory);
+                }
             }
             rejectRunningZooKeeper(dataDir);
             return null;
@@ -133,7 +134,42 @@ public final class DirectoryLocks implements AutoCloseable {
         return directory.toAbsolutePath().normalize();
     }
 
+    /**
+     * The directories whose lock files protect the data in {@code directory}. Its version-2 can be a link, or the only writable part. The
+     * lock is normally outside version-2, because operators copy that directory.
+     */
+    private static List<Path> placesFor(Path directory) {
+        Path versioned;
+        try {
+            versioned = directory.resolve(VERSIONED).toRealPath();
+        } catch (IOException notCreated) {
+            return List.of(directory);
+        }
+        List<Path> places = new ArrayList<>();
+        if (canHoldLock(directory)) {
+            places.add(directory);
+        }
+        Path parent = versioned.resolve("..").normalize();
+        boolean usesParent = versioned.endsWith(VERSIONED) && canHoldLock(parent);
+        if (usesParent) {
+            places.add(parent);
+        }
+        // A process with more rights than the server must find the server's lock too.
+        if (!usesParent || Files.isWritable(versioned.resolve(FILE_NAME))) {
+            places.add(versioned);
+        }
+        return places;
+    }
+
+    private static boolean canHoldLock(Path directory) {
+        return Files.isWritable(directory) || Files.isWritable(directory.resolve(FILE_NAME));
+    }
+
     private boolean tryLock(Path directory) {
+        if (locked.stream().anyMatch(other -> files.isSameDirectory(other.toString(), directory.toString()))) {
+            return true;
+        }
+        locked.add(directory);
         Path file = directory.resolve(FILE_NAME);
         try {
             files.createDirectories(directory.toString());

@@ -56,11 +56,7 @@ public record DryStart(
         return of(config, new ObservedLoader(config, (records, heapBytes) -> {}));
     }
 
-    /**
-     * Performs the dry run with a loader that the command-line tools inspect afterward. Not for applications.
-     *
-     * @hidden
-     */
+    /** Performs the dry run with a loader that the command-line tools inspect afterward. Not for applications. */
     public static DryStart of(ServerConfig config, ObservedLoader loader) {
         FileSystem files = new OverlayFileSystem(new StableLogFileSystem(new RealFileSystem()));
         try {

@@ -199,7 +199,9 @@ public final class RealFileSystem implements FileSystem {
         Path file = platform.getPath(path);
         boolean countsLinks = platform.supportedFileAttributeViews().contains("unix");
         return exists(path)
-                && (!Files.isWritable(file) || (countsLinks && (int) Files.getAttribute(file, "unix:nlink") > 1));
+                && (!Files.isWritable(file)
+                        || Files.isSymbolicLink(file)
+                        || (countsLinks && (int) Files.getAttribute(file, "unix:nlink") > 1));
     }
 
     @Override

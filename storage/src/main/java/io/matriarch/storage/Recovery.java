@@ -141,7 +141,7 @@ final class Recovery {
                 damage.description(),
                 damage.hole(),
                 "If you restored, shortened or deleted files on purpose, delete " + marks.path()
-                        + (options.isAlone() ? "" : " on every server")
+                        + (options.isAlone() ? "" : " and the same file on every server")
                         + " to accept the rollback, and restart. Otherwise check dataLogDir and its mount, and put the missing logs"
                         + " back or see docs/storage-faults.md");
     }

@@ -26,11 +26,11 @@ public record VolumeProbe(
 
     /** Probes {@code directory}, or its nearest existing parent. */
     public static VolumeProbe of(Path directory) {
-        return of(new RealFileSystem(), directory);
+        return of(new RealFileSystem(), directory, true);
     }
 
-    /** Like {@link #of(Path)}, through {@code strict}. */
-    public static VolumeProbe of(FileSystem strict, Path directory) {
+    /** Like {@link #of(Path)}, through {@code strict}. A server with {@code forceSync=no} needs no fsync. */
+    public static VolumeProbe of(FileSystem strict, Path directory, boolean needsFsync) {
         Path existing = directory.toAbsolutePath();
         while (existing != null && Files.notExists(existing)) {
             existing = existing.getParent();
@@ -42,22 +42,31 @@ public record VolumeProbe(
         String path = home + "/.matriarch-probe-" + UUID.randomUUID();
         List<String> warnings = new ArrayList<>();
         try {
-            exercise(new TolerantFileSystem(strict, line -> warnings.add(line.replace(path, home))), home, path);
+            exercise(
+                    new TolerantFileSystem(strict, line -> warnings.add(line.replace(path, home))),
+                    home,
+                    path,
+                    needsFsync);
             return new VolumeProbe(true, warnings, null);
         } catch (IOException e) {
             return new VolumeProbe(
                     true,
                     warnings,
-                    "cannot write and rename a file in " + home + ": " + e + "; check the disk, or use another volume");
+                    "cannot write, fsync and rename a file in " + home + ": " + e
+                            + "; check the disk, or use another volume");
         }
     }
 
-    private static void exercise(FileSystem files, String directory, String path) throws IOException {
+    private static void exercise(FileSystem files, String directory, String path, boolean needsFsync)
+            throws IOException {
         String temporary = path + DataDirLayout.TMP_SUFFIX;
         try {
             try (FileSystem.WritableFile file = files.openForWriting(path)) {
                 file.write(0, ByteBuffer.allocate(2));
                 file.truncate(1);
+                if (needsFsync) {
+                    file.force();
+                }
             }
             files.restrictToOwner(path);
             Closeable lock = files.tryLock(path);

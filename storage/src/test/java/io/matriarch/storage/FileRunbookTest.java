@@ -123,6 +123,18 @@ class FileRunbookTest {
     }
 
     @Test
+    void symbolicLinksToABackup_areNotWrittenThrough() throws IOException {
+        Path backup = Files.createDirectories(home.resolve("linked"));
+        Map<Path, byte[]> before = new HashMap<>();
+        for (String name : files.list(data.toString())) {
+            Path moved = Files.move(data.resolve(name), backup.resolve(name));
+            before.put(moved, Files.readAllBytes(Files.createSymbolicLink(data.resolve(name), moved)));
+        }
+        work(files);
+        before.forEach((file, content) -> assertThat(file).hasBinaryContent(content));
+    }
+
+    @Test
     void readOnlyFiles_areUsable() throws IOException {
         for (String name : files.list(data.toString())) {
             Files.setPosixFilePermissions(data.resolve(name), PosixFilePermissions.fromString("r--r--r--"));

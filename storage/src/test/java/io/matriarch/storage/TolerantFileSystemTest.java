@@ -66,17 +66,34 @@ class TolerantFileSystemTest {
             assertThat(operation.isUnsupported(new FileSystemException("/Invalid argument", null, error)))
                     .isFalse();
         }
-        assertThat(VolumeProbe.of(failing(error), home).failure()).contains(error);
+        assertThat(VolumeProbe.of(failing(error), home, true).failure()).contains(error);
         assertThat(home).isEmptyDirectory();
     }
 
     @Test
     void probe_namesWhatIsMissingAndLeavesNoFile() {
         assertThat(VolumeProbe.of(home.resolve("not/created"))).isEqualTo(new VolumeProbe(true, List.of(), null));
-        VolumeProbe probe = VolumeProbe.of(failing("Operation not supported"), home);
+        VolumeProbe probe = VolumeProbe.of(failing("Operation not supported"), home, true);
         assertThat(probe.failure()).isNull();
         assertThat(probe.warnings()).hasSize(5).allMatch(line -> line.contains(home + " does not support"));
         assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void probe_refusesAVolumeWithoutFsyncOnlyIfTheServerNeedsIt() {
+        FileSystem files = new ForwardingFileSystem(new RealFileSystem()) {
+            @Override
+            public WritableFile openForWriting(String path) throws IOException {
+                return new ForwardingFile(super.openForWriting(path)) {
+                    @Override
+                    public void force() throws IOException {
+                        throw new IOException("Invalid argument");
+                    }
+                };
+            }
+        };
+        assertThat(VolumeProbe.of(files, home, true).failure()).contains("fsync");
+        assertThat(VolumeProbe.of(files, home, false).failure()).isNull();
     }
 
     @Test

@@ -196,6 +196,7 @@ record Adoption(
         return check.config()
                 .config()
                 .map(ServerConfig::dataDir)
+                .map(dir -> Files.isDirectory(dir.resolve("version-2")) ? dir.resolve("version-2") : dir)
                 .filter(Files::isDirectory)
                 .map(Adoption::ownerOf)
                 .orElse("");

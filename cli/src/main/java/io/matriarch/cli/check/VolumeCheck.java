@@ -20,7 +20,7 @@ final class VolumeCheck {
         List<String> warnings = new ArrayList<>();
         boolean isProbed = true;
         for (Path directory : new LinkedHashSet<>(List.of(config.dataDir(), config.dataLogDir()))) {
-            VolumeProbe probe = probe(files, directory.toAbsolutePath().resolve("version-2"));
+            VolumeProbe probe = probe(files, directory.toAbsolutePath().resolve("version-2"), config.fsyncsLog());
             if (probe.failure() != null) {
                 return LimitResult.of(Status.REFUSED, probe.failure());
             }
@@ -33,7 +33,7 @@ final class VolumeCheck {
     }
 
     /** Restores the directory's modification time, unless a running server has also changed the directory. */
-    private static VolumeProbe probe(FileSystem files, Path directory) {
+    private static VolumeProbe probe(FileSystem files, Path directory, boolean needsFsync) {
         Path existing = directory;
         while (Files.notExists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
@@ -42,13 +42,13 @@ final class VolumeCheck {
         try {
             List<String> before = files.list(existing.toString());
             FileTime modified = Files.getLastModifiedTime(existing);
-            probe = VolumeProbe.of(files, existing);
+            probe = VolumeProbe.of(files, existing, needsFsync);
             if (before.equals(files.list(existing.toString()))) {
                 Files.setLastModifiedTime(existing, modified);
             }
         } catch (IOException e) {
             // Only the owner of a directory may set its time.
         }
-        return probe == null ? VolumeProbe.of(files, existing) : probe;
+        return probe == null ? VolumeProbe.of(files, existing, needsFsync) : probe;
     }
 }

@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -39,9 +40,11 @@ final class DirectoryRules {
                     ConfigKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
         } else {
             check(ConfigKeys.DATA_DIR, dataDir);
+            checkLink(ConfigKeys.DATA_DIR, dataDir, dataDir);
         }
         if (dataLogDir != null && !dataLogDir.equals(dataDir)) {
             check(ConfigKeys.DATA_LOG_DIR, dataLogDir);
+            checkLink(ConfigKeys.DATA_LOG_DIR, dataLogDir, dataDir == null ? dataLogDir : dataDir);
         }
     }
 
@@ -57,7 +60,7 @@ final class DirectoryRules {
                     isThere
                             ? "exists and is not a directory"
                             : "cannot be created, because " + nearest + " is not a directory");
-        } else if (!isUsable.test(nearest)) {
+        } else if (!isUsable.test(nearest) && !hasUsableData(dir)) {
             complaints.addDirectory(
                     key,
                     isThere
@@ -66,6 +69,35 @@ final class DirectoryRules {
                             : "cannot be created, because this process has no write permission for " + nearest);
         } else if (isThere) {
             checkVersioned(key, dir.resolve(VERSIONED));
+            Path lock = dir.resolve("matriarch.lock");
+            if (isUsable.test(nearest) && Files.exists(lock) && !Files.isWritable(lock)) {
+                complaints.addDirectory(
+                        key,
+                        "cannot lock " + lock
+                                + "; make that file writable for the server's user, or delete it if no server is running");
+            }
+        }
+    }
+
+    /** Compat: ZooKeeper writes only in version-2, so its parent can be a mount point that belongs to root. */
+    private boolean hasUsableData(Path dir) {
+        return Files.isDirectory(dir.resolve(VERSIONED)) && isUsable.test(dir.resolve(VERSIONED));
+    }
+
+    /** Rejects a link to a missing directory, unless the server creates that as its other version-2. */
+    private void checkLink(Key<?> key, Path dir, Path other) {
+        Path link = dir.resolve(VERSIONED).toAbsolutePath();
+        if (!Files.isSymbolicLink(link) || Files.exists(link)) {
+            return;
+        }
+        try {
+            Path target = link.resolveSibling(Files.readSymbolicLink(link)).normalize();
+            if (!target.equals(other.resolve(VERSIONED).toAbsolutePath().normalize())) {
+                complaints.addDirectory(
+                        key, link + " is a link to " + target + ", which does not exist; mount its disk");
+            }
+        } catch (IOException e) {
+            complaints.addDirectory(key, "cannot read the link " + link + ": " + e);
         }
     }
 

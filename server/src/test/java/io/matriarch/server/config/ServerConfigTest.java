@@ -374,7 +374,9 @@ class ServerConfigTest {
         List<String> told = new ArrayList<>();
 
         new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.equals(dir)).check(values);
+        // A writable version-2 is enough.
         new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("log")).check(values);
+        new DirectoryRules((key, text) -> told.add(key + ": " + text), dir::equals).check(values);
         new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("version-2"))
                 .check(values);
 
