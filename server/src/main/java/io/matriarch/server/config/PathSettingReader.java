@@ -39,9 +39,8 @@ final class PathSettingReader {
                 IS_WINDOWS
                         ? "a single backslash is an escape character in this file; use / or \\\\ instead"
                         : "drive letters are not valid on this system; use a path that starts with /");
-        never(
-                IS_WINDOWS ? ".*[\\x00-\\x1F].*" : ".*[\\x00-\\x1F\\\\].*",
-                "a backslash is an escape character in this file; use / as the path separator");
+        // The value is already unescaped, so a backslash that remains was escaped correctly.
+        never(".*[\\x00-\\x1F].*", "a backslash is an escape character in this file; use / as the path separator");
         never(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
     }
 

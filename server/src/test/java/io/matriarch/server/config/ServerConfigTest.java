@@ -64,6 +64,13 @@ class ServerConfigTest {
     }
 
     @Test
+    void backslashInDataDirMustBeEscaped() throws IOException {
+        assertThat(read("dataDir=%s/a\\\\temp\nclientPort=1\n").dataDir().toString())
+                .endsWith("a\\temp");
+        assertThatThrownBy(() -> read("dataDir=%s/a\\temp\nclientPort=1\n")).hasMessageContaining("backslash");
+    }
+
+    @Test
     void tickTimeDefaultsTo3000() throws IOException {
         assertThat(read("dataDir=%s\nclientPort=1\n").tickMillis()).isEqualTo(3000);
     }
