@@ -77,6 +77,7 @@ final class LineTokenizer {
         int start = at;
         StringBuilder unquoted = new StringBuilder();
         boolean hasQuotes = false;
+        boolean hasAdjacentQuotes = false;
         boolean hasBareText = false;
         boolean hasBareBackslash = false;
         while (!isWordEnd(at)) {
@@ -84,6 +85,7 @@ final class LineTokenizer {
             if (c == '"' || c == '\'') {
                 hasQuotes = true;
                 quoted(c, unquoted);
+                hasAdjacentQuotes |= line.startsWith("'", at) || line.startsWith("\"", at);
             } else if (c == '\\' && at == line.length()) {
                 throw ShellException.usage("the line ends with a backslash; use \\\\ for a literal backslash");
             } else if (c == '\\' && isEscapable()) {
@@ -94,14 +96,15 @@ final class LineTokenizer {
                 unquoted.append(c);
             }
         }
-        if (hasBareBackslash || (hasQuotes && hasBareText)) {
-            String typed = line.substring(start, at);
-            if (typed.chars().noneMatch(LineTokenizer::isSeparator)) {
-                return typed;
-            }
+        boolean isMixed = hasBareBackslash || (hasQuotes && hasBareText);
+        String typed = line.substring(start, at);
+        if (isMixed && typed.chars().noneMatch(LineTokenizer::isSeparator)) {
+            return typed;
+        }
+        if (isMixed || hasAdjacentQuotes) {
             // The argument may be a password, so the warning does not repeat it.
             warnings.accept("removed the quoting inside the argument at column " + (start + 1)
-                    + "; to keep every character, put the whole argument in single quotes");
+                    + "; to keep every character, put the whole argument in single quotes and write each ' as '\\''");
         }
         return unquoted.toString();
     }

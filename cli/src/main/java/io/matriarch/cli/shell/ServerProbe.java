@@ -27,7 +27,11 @@ final class ServerProbe {
     /** Parses {@code host[:port][,…][/chroot]}. */
     static ServerProbe of(String servers, ClientAccess access) throws ShellException {
         try {
-            return new ServerProbe(servers, new ConnectStringParser(servers).getServerAddresses(), access);
+            List<InetSocketAddress> addresses = new ConnectStringParser(servers).getServerAddresses();
+            if (addresses.isEmpty()) {
+                throw new IllegalArgumentException("it names no server");
+            }
+            return new ServerProbe(servers, addresses, access);
         } catch (IllegalArgumentException e) {
             throw ShellException.usage("'" + servers + "' is not a valid server list (" + e.getMessage()
                     + "); expected host:port[,host:port…][/chroot]");

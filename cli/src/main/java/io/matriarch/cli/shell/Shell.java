@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -124,8 +125,10 @@ final class Shell {
         }
         Verb verb = entry.verb().get();
         try {
-            ParserSettings.apply(new CommandLine(verb))
-                    .parseArgs(words.subList(1, words.size()).toArray(new String[0]));
+            CommandLine parser = ParserSettings.apply(new CommandLine(verb));
+            List<String> arguments = words.subList(1, words.size());
+            rejectFlagValues(parser, arguments);
+            parser.parseArgs(arguments.toArray(new String[0]));
             verb.run(this);
         } catch (ParameterException e) {
             throw ShellException.usage(entry.name() + ": " + wrong(e) + "; usage: " + entry.synopsis());
@@ -139,6 +142,26 @@ final class Shell {
             throw ShellException.usage(
                     entry.name() + ": " + e.getMessage() + "; a path must start with / and must not end with /");
         }
+    }
+
+    /** picocli reads {@code -e=false} as a flag, which would drop a word that was meant as data. */
+    private static void rejectFlagValues(CommandLine parser, List<String> arguments) {
+        for (String word : arguments) {
+            if (word.equals("--")) {
+                return;
+            }
+            int equals = word.indexOf('=');
+            if (word.startsWith("-")
+                    && equals > 1
+                    && word.substring(1, equals).chars().allMatch(letter -> isFlag(parser, (char) letter))) {
+                throw new UnmatchedArgumentException(parser, List.of(word));
+            }
+        }
+    }
+
+    private static boolean isFlag(CommandLine parser, char letter) {
+        OptionSpec option = parser.getCommandSpec().findOption(letter);
+        return option != null && option.typeInfo().isBoolean();
     }
 
     private static String wrong(ParameterException e) {

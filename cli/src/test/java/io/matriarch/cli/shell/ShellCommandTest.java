@@ -49,6 +49,13 @@ class ShellCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", ",", "/app"})
+    void connectStringWithoutAServer_isAUsageError(String servers) {
+        assertThat(run(servers, "ls", "/")).isEqualTo(Shell.USAGE);
+        assertThat(err.toString()).contains("'" + servers + "'").doesNotContain("Exception");
+    }
+
     @Test
     void commandFromArguments_keepsItsOptionsToItself(TestServer server) {
         assertThat(run(server.connectString(), "create", "-s", "/args-", "some data"))

@@ -138,6 +138,29 @@ class ShellValuesTest {
     }
 
     @Test
+    void adjacentQuotes_warnThatTheyAreRemoved() throws Exception {
+        for (String value : List.of("'a''b'", "\"a\"\"b\"", "'a'\"b\"")) {
+            assertThat(run("set /v " + value)).isZero();
+            assertThat(stored()).isEqualTo("ab");
+            assertThat(err.toString()).as(value).contains("removed the quoting", "column 8");
+        }
+        assertStores("set /v ''", "");
+    }
+
+    @Test
+    void flagWithAValue_isRejected() throws Exception {
+        for (String value : List.of("-e=false", "-c=", "-s=true", "-s=x", "-se=false", "-efalse")) {
+            assertThat(run("create /flag " + value)).as(value).isEqualTo(Shell.USAGE);
+            assertThat(err.toString()).contains("put -- before data");
+            assertStores("set -v=-1 /v -- " + value, value);
+        }
+        for (String line : List.of("set /v -s=true", "ls / -R=false", "delquota /v -n=", "removewatches /v -a=true")) {
+            assertThat(run(line)).as(line).isEqualTo(Shell.USAGE);
+            assertThat(err.toString()).contains("put -- before data");
+        }
+    }
+
+    @Test
     void valueThatWouldBeIncomplete_isRejected() throws Exception {
         String undecodable = new String("café".getBytes(ISO_8859_1), UTF_8);
         for (String value : List.of(undecodable, "two words", "--", "{\"a\": 1", "{} x", "x # comment")) {
