@@ -9,9 +9,12 @@ final class ReleasedAbbreviations {
     private ReleasedAbbreviations() {}
 
     static void addTo(CommandLine root) {
+        keep(root, "adopt", "--help", "--h", "--he");
         keep(root, "elect", "--rest", "--r", "--re");
         keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
         keep(root, "restore", "--epoch", "--e");
+        keep(root, "server", "--check", "--c");
+        keep(root, "server", "--help", "--h", "--he");
         keep(root, "witness", "--socket", "--s");
     }
 
