@@ -24,7 +24,7 @@ public final class HostedServer {
         try {
             return ServerConfig.load(zooCfg);
         } catch (ConfigException e) {
-            throw new QuorumPeerConfig.ConfigException(e.getMessage(), e);
+            throw new QuorumPeerConfig.ConfigException(String.valueOf(e.getMessage()), e);
         }
     }
 
