@@ -3,7 +3,9 @@ package io.matriarch.cli.check;
 import io.matriarch.server.config.ConfigCheck;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +21,12 @@ public record ConfigSource(String zooCfg, @Nullable Map<String, String> properti
     }
 
     ConfigCheck read() {
+        return read((id, errors) -> {});
+    }
+
+    ConfigCheck read(BiConsumer<String, List<String>> refusals) {
         Map<Path, String> files = new HashMap<>();
         unwritten.forEach((path, text) -> files.put(Path.of(path), text));
-        return properties == null
-                ? ConfigCheck.of(Path.of(zooCfg))
-                : ConfigCheck.of(Path.of(zooCfg), properties, files);
+        return ConfigCheck.of(Path.of(zooCfg), properties, files, refusals);
     }
 }

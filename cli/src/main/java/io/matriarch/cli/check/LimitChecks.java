@@ -2,7 +2,6 @@ package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
-import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Restriction;
@@ -11,6 +10,7 @@ import io.matriarch.server.internal.certificate.HostnameForecast;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.storage.RealFileSystem;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Tests a valid configuration and its data against every {@link Restriction}. */
@@ -40,8 +40,8 @@ final class LimitChecks {
     }
 
     /** Returns the result for an invalid configuration. One error can hide others, so nothing passes. */
-    static LimitResult testInvalid(ConfigCheck config, Restriction restriction) {
-        List<String> errors = config.refusals().get(restriction.id());
+    static LimitResult testInvalid(Map<String, List<String>> refusals, Restriction restriction) {
+        List<String> errors = refusals.get(restriction.id());
         return errors == null ? NOT_REACHED : LimitResult.ifAny(Status.REFUSED, errors);
     }
 

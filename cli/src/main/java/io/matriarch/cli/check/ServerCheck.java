@@ -19,6 +19,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -57,10 +58,11 @@ public record ServerCheck(
 
     /** Checks a server with this configuration, heap and load. */
     public static ServerCheck of(ConfigSource source, ServerHeap heap, ClientLoad load, Progress progress) {
-        ConfigCheck read = source.read();
+        Map<String, List<String>> refusals = new HashMap<>();
+        ConfigCheck read = source.read(refusals::put);
         ServerConfig config = read.config().orElse(null);
         if (config == null) {
-            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(read, each)));
+            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)));
         }
         TrialLoad trial = TrialLoad.of(
                 source,

@@ -127,7 +127,9 @@ final class Shell {
         try {
             CommandLine parser = ParserSettings.apply(new CommandLine(verb));
             List<String> arguments = words.subList(1, words.size());
-            rejectFlagValues(parser, arguments);
+            if (entry.name().equals("create")) {
+                rejectFlagInPlaceOfData(parser, arguments);
+            }
             parser.parseArgs(arguments.toArray(new String[0]));
             verb.run(this);
         } catch (ParameterException e) {
@@ -144,19 +146,41 @@ final class Shell {
         }
     }
 
-    /** picocli reads {@code -e=false} as a flag, which would drop a word that was meant as data. */
-    private static void rejectFlagValues(CommandLine parser, List<String> arguments) {
-        for (String word : arguments) {
-            if (word.equals("--")) {
-                return;
-            }
-            int equals = word.indexOf('=');
-            if (word.startsWith("-")
-                    && equals > 1
-                    && word.substring(1, equals).chars().allMatch(letter -> isFlag(parser, (char) letter))) {
-                throw new UnmatchedArgumentException(parser, List.of(word));
+    /**
+     * Rejects a word such as {@code -e=false} if {@code create PATH [DATA [ACL]]} is also valid with that word as its data. picocli would
+     * read it as a flag. No other command has optional data.
+     */
+    private static void rejectFlagInPlaceOfData(CommandLine parser, List<String> arguments) {
+        int pathAt = 0;
+        while (pathAt < arguments.size() && !arguments.get(pathAt).startsWith("/")) {
+            pathAt++;
+        }
+        if (arguments.contains("--")) {
+            return;
+        }
+        List<String> operands = new ArrayList<>();
+        for (int i = pathAt + 1; i < arguments.size(); i++) {
+            String word = arguments.get(i);
+            boolean isTtl = arguments.get(i - 1).matches("-[a-z]*t");
+            if (isFlagWithValue(parser, word) ? operands.isEmpty() : !isTtl && !word.matches("-[a-z].*")) {
+                operands.add(word);
             }
         }
+        boolean fits =
+                operands.size() == 1 || (operands.size() == 2 && operands.get(1).matches("\\w+:.*:[cdrwa]*"));
+        if (fits && isFlagWithValue(parser, operands.get(0))) {
+            throw new ParameterException(
+                    parser,
+                    operands.get(0)
+                            + " can be a flag or data (put a flag before the path, or put -- before data that starts with -)");
+        }
+    }
+
+    private static boolean isFlagWithValue(CommandLine parser, String word) {
+        int equals = word.indexOf('=');
+        return word.startsWith("-")
+                && equals > 1
+                && word.substring(1, equals).chars().allMatch(letter -> isFlag(parser, (char) letter));
     }
 
     private static boolean isFlag(CommandLine parser, char letter) {

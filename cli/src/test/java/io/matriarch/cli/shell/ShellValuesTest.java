@@ -148,16 +148,30 @@ class ShellValuesTest {
     }
 
     @Test
-    void flagWithAValue_isRejected() throws Exception {
+    void flagWithAValue_isRejectedInPlaceOfData() throws Exception {
         for (String value : List.of("-e=false", "-c=", "-s=true", "-s=x", "-se=false", "-efalse")) {
             assertThat(run("create /flag " + value)).as(value).isEqualTo(Shell.USAGE);
             assertThat(err.toString()).contains("put -- before data");
             assertStores("set -v=-1 /v -- " + value, value);
         }
-        for (String line : List.of("set /v -s=true", "ls / -R=false", "delquota /v -n=", "removewatches /v -a=true")) {
-            assertThat(run(line)).as(line).isEqualTo(Shell.USAGE);
-            assertThat(err.toString()).contains("put -- before data");
+        assertThat(run("create /flag -e=false world:anyone:r")).isEqualTo(Shell.USAGE);
+        assertThat(run("set /v -s=true")).isEqualTo(Shell.USAGE);
+    }
+
+    @Test
+    void flagWithAValue_isAcceptedWhereItCannotBeData() throws Exception {
+        for (String line : List.of(
+                "create -s=true /a",
+                "create -e=true /b",
+                "create /c x -e=true",
+                "create /d -e=true x",
+                "create -s=false -e /e",
+                "get /e",
+                "ls / -R=false",
+                "set /v -s=true new")) {
+            assertThat(run(line)).as("%s: %s", line, err).isZero();
         }
+        assertThat(stored()).isEqualTo("new");
     }
 
     @Test

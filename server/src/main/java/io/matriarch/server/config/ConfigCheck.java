@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A report of how a server interprets each setting of a configuration. It is produced by the same code that reads the configuration at
@@ -16,7 +18,6 @@ import java.util.Optional;
  * @param warnings the warnings that belong to no line
  * @param config the resulting configuration; empty if it is invalid
  * @param exitCode the exit code with which startup would fail, or 0
- * @param refusals the errors that belong to a row of "Limits and refusals" in docs/compatibility.md, by the ID of that row
  */
 public record ConfigCheck(
         Path file,
@@ -26,22 +27,7 @@ public record ConfigCheck(
         List<String> problems,
         List<String> warnings,
         Optional<ServerConfig> config,
-        int exitCode,
-        Map<String, List<String>> refusals) {
-
-    /** Creates a report without refusals. */
-    public ConfigCheck(
-            Path file,
-            List<ConfigLine> lines,
-            List<ConfigLine> options,
-            List<ConfigLine> defaults,
-            List<String> problems,
-            List<String> warnings,
-            Optional<ServerConfig> config,
-            int exitCode) {
-        this(file, lines, options, defaults, problems, warnings, config, exitCode, Map.of());
-    }
-
+        int exitCode) {
     /** Copies the lists. */
     public ConfigCheck {
         lines = List.copyOf(lines);
@@ -49,7 +35,6 @@ public record ConfigCheck(
         defaults = List.copyOf(defaults);
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);
-        refusals = Map.copyOf(refusals);
     }
 
     /** Checks the file as {@link ServerConfig#load} would read it in this process. */
@@ -66,5 +51,22 @@ public record ConfigCheck(
         return ConfigReader.ofProcess(zooCfg, systemProperties)
                 .withFiles(unwritten)
                 .check();
+    }
+
+    /**
+     * Checks the file for the command-line tools. Not for applications.
+     *
+     * @param systemProperties null for the properties and environment of this process
+     * @param refusals receives the ID and the errors of each violated row of "Limits and refusals" in docs/compatibility.md
+     */
+    public static ConfigCheck of(
+            Path zooCfg,
+            @Nullable Map<String, String> systemProperties,
+            Map<Path, String> unwritten,
+            BiConsumer<String, List<String>> refusals) {
+        ConfigReader reader = systemProperties == null
+                ? ConfigReader.ofThisProcess(zooCfg)
+                : ConfigReader.ofProcess(zooCfg, systemProperties);
+        return reader.withFiles(unwritten).check(refusals);
     }
 }

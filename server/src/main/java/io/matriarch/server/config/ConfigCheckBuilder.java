@@ -66,8 +66,7 @@ final class ConfigCheckBuilder {
                 problems,
                 warnings,
                 exitCode == 0 ? Optional.of(config) : Optional.empty(),
-                exitCode,
-                settings.refusals());
+                exitCode);
     }
 
     private ConfigLine lineOf(Setting setting) {

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +102,13 @@ final class ConfigReader {
         values.warnings.addAll(settings.warnings());
         int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
         return new ConfigCheckBuilder(settings, new ServerConfig(values), options).check(exitCode);
+    }
+
+    /** Like {@link #check()}, and also reports the errors of each restriction by its ID. */
+    ConfigCheck check(BiConsumer<String, List<String>> refusals) {
+        ConfigCheck check = check();
+        settings.refusals().forEach(refusals);
+        return check;
     }
 
     private ConfigException refusal() {

@@ -6,6 +6,7 @@ import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Key;
 import io.matriarch.server.internal.host.CoreSetup;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class ZooKeeperConfigComparisonTest {
                 String line = key.name() + "=" + value;
                 ConfigCheck check = check(line);
                 if (check.exitCode() != 0
-                        && check.refusals().isEmpty()
+                        && restrictionsOf(check.file()).isEmpty()
                         && !FAILS_LATER.matcher(line).matches()
                         && zooKeeperAccepts()) {
                     unlisted.add(line);
@@ -93,6 +94,20 @@ class ZooKeeperConfigComparisonTest {
                             .exitCode())
                     .isEqualTo(attempts == 3 ? 2 : 0);
         }
+    }
+
+    /** A record pattern in a user's program lists every component. */
+    @Test
+    void configCheck_keepsItsReleasedComponents() {
+        assertThat(ConfigCheck.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .containsExactly("file", "lines", "options", "defaults", "problems", "warnings", "config", "exitCode");
+    }
+
+    private static List<String> restrictionsOf(Path file) {
+        List<String> ids = new ArrayList<>();
+        new ConfigReader(file, name -> null).check((id, errors) -> ids.add(id));
+        return ids;
     }
 
     private ConfigCheck check(String lines) throws IOException {

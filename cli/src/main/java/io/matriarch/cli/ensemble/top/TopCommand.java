@@ -58,7 +58,7 @@ public final class TopCommand implements Callable<Integer> {
             names = "--duration",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description = "How long to measure, in whole seconds from 1s to 5m (default: 2s).")
+            description = "How long to measure, from 1s to 5m, rounded down to seconds (default: 2s).")
     private long durationMillis = 2000;
 
     @Option(names = "--follow", description = "Repeat until interrupted.")
@@ -141,8 +141,8 @@ public final class TopCommand implements Callable<Integer> {
 
     private int validSeconds() {
         long seconds = TimeUnit.MILLISECONDS.toSeconds(durationMillis);
-        if (seconds < 1 || seconds > MAX_SECONDS || durationMillis % 1000 != 0) {
-            throw invalid("--duration must be whole seconds between 1s and 5m, not " + TimeSpan.format(durationMillis));
+        if (seconds < 1 || seconds > MAX_SECONDS) {
+            throw invalid("--duration must be between 1s and 5m, not " + durationMillis + "ms");
         }
         return (int) seconds;
     }

@@ -114,13 +114,14 @@ class TopCommandTest {
     @Test
     void namesTheSettingIfTheWordIsNotAllowed() {
         try (TestEnsemble ensemble = TestEnsemble.start(1, config -> config.fourLetterWords(List.of("srvr")))) {
-            assertThat(run("--servers", ensemble.connectString(), "--follow")).isEqualTo(2);
+            assertThat(run("--servers", ensemble.connectString(), "--follow", "--duration", "1999ms"))
+                    .isEqualTo(2);
             assertThat(out.toString()).contains("'busy'", "4lw.commands.whitelist");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"--sort, size", "--limit, 51", "--duration, 10ms", "--duration, 1500ms"})
+    @CsvSource({"--sort, size", "--limit, 51", "--duration, 10ms"})
     void rejectsInvalidOptions(String option, String value) {
         assertThat(run("--servers", "127.0.0.1:1", option, value)).isEqualTo(2);
         assertThat(out.toString().lines().findFirst().orElseThrow()).contains(option, value);
