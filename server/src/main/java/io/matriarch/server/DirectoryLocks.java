@@ -155,10 +155,21 @@ public final class DirectoryLocks implements AutoCloseable {
             places.add(parent);
         }
         // A process with more rights than the server must find the server's lock too.
-        if (!usesParent || Files.isWritable(versioned.resolve(FILE_NAME))) {
+        if (!usesParent || Files.isWritable(versioned.resolve(FILE_NAME)) || needsLockAsMountPoint(versioned, parent)) {
             places.add(versioned);
         }
         return places;
+    }
+
+    /** A mounted version-2 can be mounted under another parent too. */
+    private static boolean needsLockAsMountPoint(Path versioned, Path parent) {
+        try {
+            return Files.isWritable(versioned)
+                    && Files.notExists(versioned.resolve(FILE_NAME))
+                    && !Files.getFileStore(versioned).equals(Files.getFileStore(parent));
+        } catch (IOException noMountTable) {
+            return false;
+        }
     }
 
     private static boolean canHoldLock(Path directory) {

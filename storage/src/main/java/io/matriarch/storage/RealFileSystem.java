@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,19 +167,7 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public @Nullable Closeable tryLock(String path) throws IOException {
-        FileChannel channel =
-                FileChannel.open(platform.getPath(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        boolean isLocked = false;
-        try {
-            isLocked = channel.tryLock() != null;
-            return isLocked ? channel : null;
-        } catch (OverlappingFileLockException heldInThisJvm) {
-            return null;
-        } finally {
-            if (!isLocked) {
-                channel.close();
-            }
-        }
+        return LockFile.tryLock(platform.getPath(path));
     }
 
     @Override

@@ -1,0 +1,62 @@
+package io.matriarch.storage;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file whose lock protects its directory. A clone made with {@code cp -al} shares the file but not the directory, so a process locks only
+ * the byte that the directory's inode number selects. Symbolic links and bind mounts lead to the same byte.
+ */
+final class LockFile {
+    /** Some network file systems have 32-bit lock offsets. */
+    private static final long END = Integer.MAX_VALUE;
+
+    private LockFile() {}
+
+    /** Implements {@link FileSystem#tryLock}. */
+    static @Nullable Closeable tryLock(Path file) throws IOException {
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        boolean isLocked = false;
+        try {
+            boolean hasInodes =
+                    file.getFileSystem().supportedFileAttributeViews().contains("unix");
+            isLocked = hasInodes ? tryLockByte(channel, file) : channel.tryLock() != null;
+            return isLocked ? channel : null;
+        } catch (OverlappingFileLockException heldInThisJvm) {
+            return null;
+        } finally {
+            if (!isLocked) {
+                channel.close();
+            }
+        }
+    }
+
+    /**
+     * Two mounts of a network volume can report different inode numbers. Unless the file has a clone, all other bytes must therefore be
+     * free too.
+     */
+    private static boolean tryLockByte(FileChannel channel, Path file) throws IOException {
+        long offset = offsetFor(file);
+        return channel.tryLock(offset, 1, false) != null
+                && ((int) Files.getAttribute(file, "unix:nlink") > 1
+                        || (isFree(channel, 0, offset) && isFree(channel, offset + 1, END)));
+    }
+
+    private static boolean isFree(FileChannel channel, long from, long to) throws IOException {
+        try (FileLock lock = channel.tryLock(from, to - from, false)) {
+            return lock != null;
+        }
+    }
+
+    private static long offsetFor(Path file) throws IOException {
+        long inode = (long) Files.getAttribute(file.resolveSibling("."), "unix:ino");
+        return 1 + Math.floorMod(inode, END - 2);
+    }
+}
