@@ -346,6 +346,9 @@ public final class StorageLane {
         }
         try {
             work.run();
+        } catch (RenameUnsupportedException e) {
+            failure = e.getMessage();
+            throw new StorageException(failure, e);
         } catch (IOException e) {
             failure = what + " failed: " + e + "; check the disk (space, permissions, health), then restart the server";
             throw new StorageException(failure, e);

@@ -80,7 +80,7 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
             strict.rename(from, to);
         } catch (IOException e) {
             if (!OptionalOperation.REPLACING_RENAME.isUnsupported(e) || !exists(to)) {
-                throw e;
+                throw RenameUnsupportedException.classify(from, e);
             }
             replaceInTwoSteps(from, to);
             tolerate(OptionalOperation.REPLACING_RENAME, to, e);
@@ -91,7 +91,11 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
     private void replaceInTwoSteps(String from, String to) throws IOException {
         String old = FileCopy.withPrefix(DataDirLayout.REPLACED_PREFIX, to);
         strict.delete(old);
-        strict.rename(to, old);
+        try {
+            strict.rename(to, old);
+        } catch (IOException e) {
+            throw RenameUnsupportedException.classify(to, e);
+        }
         try {
             strict.rename(from, to);
         } catch (IOException e) {

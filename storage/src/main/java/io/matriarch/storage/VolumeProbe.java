@@ -48,6 +48,8 @@ public record VolumeProbe(
                     path,
                     needsFsync);
             return new VolumeProbe(true, warnings, null);
+        } catch (RenameUnsupportedException e) {
+            return new VolumeProbe(true, warnings, e.getMessage());
         } catch (IOException e) {
             return new VolumeProbe(
                     true,

@@ -1,6 +1,7 @@
 package io.matriarch.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Zxid;
@@ -123,6 +124,24 @@ class TolerantFileSystemTest {
                 Files.createDirectories(home.resolve("fr/LC_MESSAGES")).resolve("libc.mo"), "damaged");
         assertThat(LibcTranslations.read(List.of(home.resolve("missing"), home), text -> true))
                 .isEqualTo(Map.of("ungültig", "Invalid argument"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Operation not supported", "Function not implemented", "Operation not permitted"})
+    void volumeWithoutRename_isNamedAsTheCause(String error) {
+        FileSystem strict = new ForwardingFileSystem(new RealFileSystem()) {
+            @Override
+            public void rename(String from, String to) throws IOException {
+                throw new FileSystemException(from, to, error);
+            }
+        };
+        assertThatThrownBy(() -> Histories.recover(
+                        new TolerantFileSystem(strict, warnings::add), StorageOptions.in(home.toString())))
+                .hasMessageContainingAll("does not support renaming", home.toString(), error, "Move")
+                .hasMessageNotContainingAny("reading", "check the disk");
+        assertThat(VolumeProbe.of(strict, home, true).failure())
+                .contains("does not support renaming")
+                .doesNotContain("check the disk");
     }
 
     private static FileSystem failing(String error) {
