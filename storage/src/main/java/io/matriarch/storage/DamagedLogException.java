@@ -10,6 +10,11 @@ final class DamagedLogException extends StorageException {
                     + " the leader will send it a snapshot. Otherwise restore a backup with"
                     + " 'matriarch restore --data-dir', or accept the loss as described in docs/storage-faults.md";
 
+    private static final String STANDALONE_ADVICE =
+            "The remaining files were kept. Check dataDir, dataLogDir and their mounts, and put any missing files back."
+                    + " Otherwise restore a backup with 'matriarch restore --data-dir', or accept the loss as described in"
+                    + " docs/storage-faults.md";
+
     private final String description;
     private final String advice;
     private final transient @Nullable LogHole hole;
@@ -44,6 +49,11 @@ final class DamagedLogException extends StorageException {
 
     String advice() {
         return advice;
+    }
+
+    /** The advice for a server that has no peers. */
+    String standaloneAdvice() {
+        return advice.equals(ADVICE) ? STANDALONE_ADVICE : advice;
     }
 
     @Override

@@ -109,7 +109,10 @@ final class Recovery {
             DamagedLogException damage = withRemedy(found);
             LogRepair begun = new LogRepair(files, layout, marks, notices, damage, () -> findDamage(marks));
             if (!options.repairsFromPeers()) {
-                throw new DamagedLogException(begun.damage().description(), null, damage.advice());
+                throw new DamagedLogException(
+                        begun.damage().description(),
+                        null,
+                        options.isAlone() ? damage.standaloneAdvice() : damage.advice());
             }
             repair = begun;
             position = withoutHistory();

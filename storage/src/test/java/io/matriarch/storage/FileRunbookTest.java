@@ -78,6 +78,15 @@ class FileRunbookTest {
         assertThat(recovered()).hasSize(25);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"log.200000001", "snapshot."})
+    void missingFiles_getAdviceAboutPeersOnlyInAnEnsemble(String prefix) throws IOException {
+        delete(prefix);
+        assertThat(refusal()).contains("restore --data-dir").doesNotContain("other servers", "leader");
+        options = options.withAlone(false);
+        assertThat(refusal()).contains("other servers");
+    }
+
     @Test
     void gap_isNotBlamedOnDurable() throws IOException {
         delete("log.200000001");
