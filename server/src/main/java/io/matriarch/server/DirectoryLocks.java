@@ -155,18 +155,21 @@ public final class DirectoryLocks implements AutoCloseable {
             places.add(parent);
         }
         // A process with more rights than the server must find the server's lock too.
-        if (!usesParent || Files.isWritable(versioned.resolve(FILE_NAME)) || needsLockAsMountPoint(versioned, parent)) {
+        if (!usesParent || Files.isWritable(versioned.resolve(FILE_NAME)) || needsLockAsMountPoint(versioned)) {
             places.add(versioned);
         }
         return places;
     }
 
-    /** A mounted version-2 can be mounted under another parent too. */
-    private static boolean needsLockAsMountPoint(Path versioned, Path parent) {
+    /** A mounted version-2 can be mounted under another parent too. Only Linux's mount table shows a bind mount within one device. */
+    private static boolean needsLockAsMountPoint(Path versioned) {
+        if (!Files.isWritable(versioned) || Files.exists(versioned.resolve(FILE_NAME))) {
+            return false;
+        }
+        String escaped = versioned.toString().replace("\\", "\\134").replace(" ", "\\040");
         try {
-            return Files.isWritable(versioned)
-                    && Files.notExists(versioned.resolve(FILE_NAME))
-                    && !Files.getFileStore(versioned).equals(Files.getFileStore(parent));
+            return new String(Files.readAllBytes(Path.of("/proc/self/mounts")), StandardCharsets.UTF_8)
+                    .contains(" " + escaped + " ");
         } catch (IOException noMountTable) {
             return false;
         }
