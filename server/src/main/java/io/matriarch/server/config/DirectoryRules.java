@@ -18,15 +18,16 @@ final class DirectoryRules {
     /**
      * Creates the validator.
      *
-     * @param isUsable tests whether this process can list, enter and modify an existing directory
+     * @param isUsable tests whether this process can list, enter and modify an existing directory, or write an existing file
      */
     DirectoryRules(ConfigErrorSink complaints, Predicate<Path> isUsable) {
         this.complaints = complaints;
         this.isUsable = isUsable;
     }
 
-    static boolean isUsable(Path directory) {
-        return Files.isReadable(directory) && Files.isWritable(directory) && Files.isExecutable(directory);
+    static boolean isUsable(Path path) {
+        return Files.isWritable(path)
+                && (!Files.isDirectory(path) || (Files.isReadable(path) && Files.isExecutable(path)));
     }
 
     void check(ConfigValues values) {
@@ -70,7 +71,7 @@ final class DirectoryRules {
         } else if (isThere) {
             checkVersioned(key, dir.resolve(VERSIONED));
             Path lock = dir.resolve("matriarch.lock");
-            if (isUsable.test(nearest) && Files.exists(lock) && !Files.isWritable(lock)) {
+            if (isUsable.test(nearest) && Files.exists(lock) && !isUsable.test(lock)) {
                 complaints.addDirectory(
                         key,
                         "cannot lock " + lock

@@ -432,6 +432,23 @@ class ServerConfigTest {
                 .hasMessageContaining("snapCount: must be at least 2");
     }
 
+    @Test
+    void anUnwritableLockFileIsNamed() throws IOException {
+        ConfigValues values = new ConfigValues();
+        values.dataDir = dir;
+        Path lock = dir.resolve("matriarch.lock");
+        List<String> errors = new ArrayList<>();
+        DirectoryRules rules = new DirectoryRules((key, text) -> errors.add(text), path -> !path.equals(lock));
+
+        rules.check(values);
+        Files.createFile(lock);
+        new DirectoryRules((key, text) -> errors.add(text), DirectoryRules::isUsable).check(values);
+        assertThat(errors).isEmpty();
+
+        rules.check(values);
+        assertThat(errors).singleElement().asString().contains(lock.toString(), "writable");
+    }
+
     private String cfg(int line) {
         return dir.resolve("zoo.cfg") + ":" + line + ": ";
     }
