@@ -13,6 +13,9 @@ final class FileCopy {
 
     /** Copies a file and fsyncs the copy. */
     static void whole(FileSystem files, String from, String to) throws IOException {
+        if (files.cloneFile(from, to)) {
+            return;
+        }
         try (FileSystem.WritableFile target = files.openForWriting(to)) {
             range(files, from, 0, Long.MAX_VALUE, target, 0);
             target.force();

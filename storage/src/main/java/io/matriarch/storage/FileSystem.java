@@ -62,6 +62,11 @@ public interface FileSystem {
         return false;
     }
 
+    /** Creates {@code to} as a copy-on-write copy of {@code from}, with durable content. Returns false if the caller must copy the bytes. */
+    default boolean cloneFile(String from, String to) throws IOException {
+        return false;
+    }
+
     /** Makes a file or directory accessible only to its owner. */
     default void restrictToOwner(String path) throws IOException {
         // By default, a file system has no permissions.

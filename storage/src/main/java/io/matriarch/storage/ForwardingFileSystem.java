@@ -56,6 +56,11 @@ public class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean cloneFile(String from, String to) throws IOException {
+        return files.cloneFile(from, to);
+    }
+
+    @Override
     public void restrictToOwner(String path) throws IOException {
         files.restrictToOwner(path);
     }

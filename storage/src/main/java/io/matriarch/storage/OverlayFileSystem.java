@@ -38,6 +38,13 @@ public final class OverlayFileSystem implements FileSystem {
             this.size = size;
         }
 
+        Content copy() {
+            Content copy = new Content(origin, originSize);
+            copy.writes.addAll(writes);
+            copy.size = size;
+            return copy;
+        }
+
         private record Write(long position, Bytes bytes) {}
 
         void write(long position, ByteBuffer source) {
@@ -197,6 +204,15 @@ public final class OverlayFileSystem implements FileSystem {
         Content content = contentOf(from);
         changed.put(from, null);
         changed.put(to, content);
+    }
+
+    @Override
+    public boolean cloneFile(String from, String to) throws IOException {
+        if (!exists(from)) {
+            throw new FileNotFoundException(from);
+        }
+        changed.put(to, contentOf(from).copy());
+        return true;
     }
 
     @Override

@@ -87,4 +87,22 @@ class OverlayFileSystemTest {
             assertThat(all(below)).isEqualTo(all(filled()));
         }
     }
+
+    @Test
+    void copyKeptAside_isNotReadIntoMemory() throws IOException {
+        MemoryFileSystem below = new MemoryFileSystem();
+        below.put("/d/version-2/log.1", new byte[] {1, 2, 3});
+        FileSystem files = new PathReportingFileSystem(new OverlayFileSystem(below));
+        var log = new DataDirLayout(files, StorageOptions.in("/d")).logs().get(0);
+
+        String aside = FileCopy.keepAside(files, log);
+        try (FileSystem.WritableFile original = files.openForWriting(log.path())) {
+            original.truncate(1);
+            original.write(0, ByteBuffer.allocate(1));
+        }
+        // Only a copy that still reads from the disk shows this change.
+        below.put(log.path(), new byte[] {1, 2, 4});
+
+        assertThat(bytes(files, aside)).containsExactly((byte) 1, (byte) 2, (byte) 4);
+    }
 }
