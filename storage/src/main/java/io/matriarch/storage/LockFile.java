@@ -8,13 +8,16 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A file whose lock protects its directory. A clone made with {@code cp -al} shares the file but not the directory, so a process locks only
  * the byte that the directory's inode number selects. Symbolic links and bind mounts lead to the same byte.
  */
-final class LockFile {
+public final class LockFile {
     /** Some network file systems have 32-bit lock offsets. */
     private static final long END = Integer.MAX_VALUE;
 
@@ -52,6 +55,23 @@ final class LockFile {
     private static boolean isFree(FileChannel channel, long from, long to) throws IOException {
         try (FileLock lock = channel.tryLock(from, to - from, false)) {
             return lock != null;
+        }
+    }
+
+    /**
+     * Looks up the process that has locked {@code file} for its directory. Does not try the lock, which could keep a server from starting.
+     * Only Linux lists locks, and not those of other machines or containers.
+     */
+    public static Optional<String> visibleHolder(Path file) {
+        try {
+            String locks = Files.readString(Path.of("/proc/locks"));
+            // An earlier release locks the whole file. The device is not compared, because btrfs lists another one.
+            Matcher lock = Pattern.compile("POSIX +\\w+ +WRITE +(\\d+) +\\w+:\\w+:"
+                            + Files.getAttribute(file, "unix:ino") + " (" + offsetFor(file) + " |0 EOF)")
+                    .matcher(locks);
+            return lock.find() ? Optional.of(lock.group(1)) : Optional.empty();
+        } catch (IOException notListed) {
+            return Optional.empty();
         }
     }
 

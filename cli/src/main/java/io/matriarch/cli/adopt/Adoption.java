@@ -4,6 +4,7 @@ import io.matriarch.cli.check.ClientLoad;
 import io.matriarch.cli.check.ConfigSource;
 import io.matriarch.cli.check.LimitResult;
 import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.cli.check.Release;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.cli.terminal.Progress;
@@ -76,6 +77,7 @@ record Adoption(
                 progress);
         Release release = release(installation, running, root);
         if (release != null
+                && !check.has(Restriction.PEER_RELEASE, Status.EXCEEDED)
                 && !check.config().config().map(ServerConfig::isStandalone).orElse(false)) {
             check = check.with(
                     Restriction.PEER_RELEASE,
@@ -150,6 +152,9 @@ record Adoption(
         if (config != null && installation.isContainer() && !Files.isDirectory(config.dataLogDir())) {
             differences.add("the container's " + config.dataLogDir() + " was not found, so the database was loaded"
                     + " without its transaction log; pass a directory that contains the volumes as data and datalog");
+        }
+        if (config != null && !installation.isContainer()) {
+            ServerUser.warning(user(), config).ifPresent(differences::add);
         }
         String whitelist = config == null ? null : whitelistAdvice(config.fourLetterWords());
         if (whitelist != null) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param connections null if no server reported them
  * @param watches null if no server reported them
  * @param errors one line for each server that could not be queried
+ * @param responses the responses of all servers to {@code srvr} and {@code mntr}
  */
 public record ClientLoad(
-        @Nullable Long connections, @Nullable Long watches, List<String> errors) {
+        @Nullable Long connections, @Nullable Long watches, List<String> errors, String responses) {
     /** No server was queried. */
     public static final ClientLoad UNKNOWN = new ClientLoad(null, null, List.of());
+
+    ClientLoad(@Nullable Long connections, @Nullable Long watches, List<String> errors) {
+        this(connections, watches, errors, "");
+    }
 
     static ClientLoad query(Network network, List<Address> servers) {
         StringBuilder responses = new StringBuilder();
@@ -37,16 +43,28 @@ public record ClientLoad(
                 errors.add("The load of " + server + " is not fully counted: " + e.getMessage());
             }
         }
-        return new ClientLoad(sum(responses, "Connections:"), sum(responses, "zk_watch_count"), errors);
+        return new ClientLoad(
+                sum(responses, "Connections:"), sum(responses, "zk_watch_count"), errors, responses.toString());
+    }
+
+    /** Returns the highest value that any server reported for any of these metrics; null if none did. */
+    @Nullable
+    Long max(String... names) {
+        return Stream.of(names)
+                .flatMap(name -> values(responses, name))
+                .reduce(Long::max)
+                .orElse(null);
+    }
+
+    private static @Nullable Long sum(CharSequence responses, String name) {
+        return values(responses, name).reduce(Long::sum).orElse(null);
     }
 
     /** Compat: with the Prometheus provider, mntr prints counts as floating-point numbers. */
-    private static @Nullable Long sum(CharSequence responses, String name) {
+    private static Stream<Long> values(CharSequence responses, String name) {
         return Pattern.compile("(?m)^" + name + "\\s+([0-9]+(\\.[0-9]+(E[0-9]+)?)?)")
                 .matcher(responses)
                 .results()
-                .map(match -> (long) Double.parseDouble(match.group(1)))
-                .reduce(Long::sum)
-                .orElse(null);
+                .map(match -> (long) Double.parseDouble(match.group(1)));
     }
 }

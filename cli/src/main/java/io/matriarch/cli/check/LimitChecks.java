@@ -7,10 +7,12 @@ import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.server.http.internal.DiskReserve;
 import io.matriarch.server.internal.certificate.HostnameForecast;
+import io.matriarch.server.internal.monitoring.ClientReports;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.storage.RealFileSystem;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tests a valid configuration and its data against every {@link Restriction}. */
@@ -21,6 +23,7 @@ final class LimitChecks {
     private final ServerConfig config;
     private final TrialLoad trial;
     private final ServerHeap heap;
+    private final ClientLoad load;
     private final @Nullable TreeFacts tree;
     private final MemoryChecks memory;
     private final List<HostnameForecast.Mismatch> mismatches;
@@ -34,6 +37,7 @@ final class LimitChecks {
         this.config = config;
         this.trial = trial;
         this.heap = heap;
+        this.load = load;
         this.tree = trial.hasData() ? trial.tree() : null;
         this.memory = new MemoryChecks(config, heap, tree, load);
         this.mismatches = mismatches;
@@ -55,8 +59,7 @@ final class LimitChecks {
             case CERTIFICATE_HOST -> certificates();
             case REPLACED_FILES -> replacedFiles();
             case VOLUME -> VolumeCheck.of(config, new RealFileSystem());
-            // Taking the lock, even briefly, could keep a server from starting.
-            case DIRECTORY_LOCK -> LimitResult.unknown("the previous server must have exited");
+            case DIRECTORY_LOCK -> LockCheck.of(config);
             case HEAP_SIZE ->
                 tree == null || (heap.loadBytes() > heap.bytes() && tree.heapBytes() > heap.bytes() / 2)
                         ? NOT_REACHED
@@ -74,16 +77,13 @@ final class LimitChecks {
             case INVALID_REQUESTS -> LimitResult.unknown("depends on the clients");
             case ADMIN_ACCESS ->
                 config.admin().isEnabled() && config.admin().enforcesClientAccess() ? adminAccess() : PASS;
-            case ADMIN_REQUESTS -> LimitResult.unknown("depends on the monitoring tools");
+            case ADMIN_REQUESTS -> adminListings();
             case RESTORE_SPACE ->
                 config.admin().isEnabled() && config.get(ConfigKeys.ADMIN_RESTORE) ? restoreSpace() : PASS;
-            case PEER_RELEASE -> inEnsemble("run adopt on each ZooKeeper server");
+            case PEER_RELEASE -> config.isStandalone() ? PASS : peerReleases();
             case PEER_CONNECTIONS -> peerConnections();
             case LEADER_TIMEOUT ->
-                config.leadership().heartbeat().isEnabled()
-                        ? inEnsemble("a leader that pauses for "
-                                + config.leadership().heartbeat().minMillis() + " ms can be replaced")
-                        : PASS;
+                config.leadership().heartbeat().isEnabled() && !config.isStandalone() ? leaderTimeout() : PASS;
             case EMPTY_VOTER -> tree != null ? PASS : inEnsemble("without data, this server may wait for all voters");
             case DIFFERENT_DATA -> inEnsemble("run matriarch ensemble verify");
         };
@@ -91,6 +91,42 @@ final class LimitChecks {
 
     private LimitResult inEnsemble(String detail) {
         return config.isStandalone() ? PASS : LimitResult.unknown(detail);
+    }
+
+    private LimitResult adminListings() {
+        long limit = ClientReports.MAX_ENTRIES;
+        Long reported = load.max("Connections:", "zk_watch_count", "zk_ephemerals_count");
+        if (reported == null && tree == null) {
+            return LimitResult.unknown("depends on the monitoring tools");
+        }
+        long entries = Math.max(reported == null ? 0 : reported, tree == null ? 0 : tree.sessions());
+        String detail = entries > limit
+                ? "Admin commands list only " + limit + " of " + entries
+                        + " sessions, connections, watches or ephemeral znodes. Use wchs, mntr or matriarch snapshot."
+                : "depends on the monitoring tools";
+        return new LimitResult(entries > limit ? Status.WARNING : Status.UNKNOWN, List.of(detail), entries, limit);
+    }
+
+    /** Never passes, because {@code --servers} may list only some members. */
+    private LimitResult peerReleases() {
+        List<String> obstacles = Release.reportedIn(load.responses()).stream()
+                .flatMap(release -> Stream.ofNullable(release.obstacle()))
+                .toList();
+        return obstacles.isEmpty()
+                ? LimitResult.unknown("run adopt on each ZooKeeper server")
+                : LimitResult.ifAny(Status.EXCEEDED, obstacles);
+    }
+
+    private LimitResult leaderTimeout() {
+        long limitMillis = config.leadership().heartbeat().minMillis();
+        Long stallMillis = load.max("zk_max_fsynctime", "zk_max_jvm_pause_time_ms");
+        String rule = "a leader that pauses for " + limitMillis + " ms can be replaced";
+        return stallMillis == null || stallMillis < limitMillis
+                ? LimitResult.unknown(rule)
+                : LimitResult.of(
+                        Status.WARNING,
+                        "A server reports an fsync or a pause of " + stallMillis + " ms, and " + rule
+                                + ". If that is common, raise matriarch.heartbeat.minMillis and maxMillis.");
     }
 
     private LimitResult certificates() {

@@ -34,7 +34,7 @@ public record LimitResult(
         return new LimitResult(status, List.of(details), null, null);
     }
 
-    /** Returns a result with this status, or a pass if there are no problems. */
+    /** Returns a result with this status, or a pass if {@code problems} is empty. */
     public static LimitResult ifAny(Status status, List<String> problems) {
         return new LimitResult(problems.isEmpty() ? Status.PASSED : status, problems, null, null);
     }

@@ -82,6 +82,12 @@ public record ServerCheck(
         return results;
     }
 
+    /** Whether the result for {@code restriction} has this status. */
+    public boolean has(Restriction restriction, Status status) {
+        LimitResult result = limits.get(restriction);
+        return result != null && result.status() == status;
+    }
+
     /** Returns a copy with a result that the caller has determined. */
     public ServerCheck with(Restriction restriction, LimitResult result) {
         return new ServerCheck(

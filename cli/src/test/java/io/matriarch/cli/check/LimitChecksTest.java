@@ -4,18 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.cli.archive.LimitedVolume;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.disk.ApacheDirectory;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.storage.FileSystem;
-import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotExport;
 import io.matriarch.storage.StoredFile;
@@ -26,6 +27,10 @@ import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +39,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
@@ -182,12 +188,7 @@ class LimitChecksTest {
     @ParameterizedTest
     @CsvSource({"Invalid argument, WARNING", "Input/output error, REFUSED"})
     void volume(String error, Status expected) throws IOException {
-        FileSystem files = new ForwardingFileSystem(new RealFileSystem()) {
-            @Override
-            public void forceDirectory(String directory) throws IOException {
-                throw new IOException(error);
-            }
-        };
+        FileSystem files = new LimitedVolume(error);
         LimitResult result = VolumeCheck.of(ServerConfig.load(zooCfg()), files);
         assertThat(result.status()).isEqualTo(expected);
         assertThat(check().with(Restriction.VOLUME, result).exitCode()).isEqualTo(expected == Status.REFUSED ? 10 : 0);
@@ -264,6 +265,7 @@ class LimitChecksTest {
                         new Network(null, 30_000), List.of(new Address("127.0.0.1", server.clientPort())));
             }
             assertThat(load.connections()).isPositive();
+            assertThat(Release.reportedIn(load.responses())).allMatch(release -> release.obstacle() == null);
             assertThat(load.watches()).isEqualTo(word.equals("mntr") ? Long.valueOf(0) : null);
         }
         assertThat(check().warnings()).anyMatch(warning -> warning.contains("mntr"));
@@ -308,6 +310,45 @@ class LimitChecksTest {
         settings += "observerMasterPort=2191\nmatriarch.heartbeat.maxMillis=0";
         expect(Restriction.PEER_CONNECTIONS, Status.UNKNOWN);
         expect(Restriction.LEADER_TIMEOUT, Status.PASSED);
+    }
+
+    @Test
+    void directoryLock() throws IOException {
+        expect(Restriction.DIRECTORY_LOCK, Status.PASSED);
+        boolean listsLocks = Files.isReadable(Path.of("/proc/locks"));
+        DirectoryLocks locks = DirectoryLocks.take(dir.resolve("data"), dir.resolve("data"));
+        try (locks) {
+            expect(Restriction.DIRECTORY_LOCK, listsLocks ? Status.WARNING : Status.UNKNOWN);
+        }
+        expect(Restriction.DIRECTORY_LOCK, Status.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ADMIN_REQUESTS, zk_watch_count 100001, WARNING",
+        "ADMIN_REQUESTS, zk_ephemerals_count 1.0E7, WARNING",
+        "ADMIN_REQUESTS, zk_ephemerals_count 100000, UNKNOWN",
+        "LEADER_TIMEOUT, zk_max_fsynctime 900, WARNING",
+        "LEADER_TIMEOUT, zk_max_jvm_pause_time_ms 1200, WARNING",
+        "LEADER_TIMEOUT, zk_max_fsynctime 9, UNKNOWN",
+        "PEER_RELEASE, Zookeeper version: 3.9.3-c26634f, EXCEEDED",
+        "PEER_RELEASE, Zookeeper version: 3.9.5-293c895, UNKNOWN"
+    })
+    void responseOfARunningServer(Restriction restriction, String line, Status expected) throws Exception {
+        settings = MEMBER;
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+            server.setSoTimeout(30_000);
+            CompletableFuture<ClientLoad> query = CompletableFuture.supplyAsync(() -> ClientLoad.query(
+                    new Network(null, 30_000), List.of(new Address("127.0.0.1", server.getLocalPort()))));
+            for (String response : List.of("Connections: 1\n", line)) {
+                try (Socket caller = server.accept()) {
+                    assertThat(caller.getInputStream().readNBytes(4)).hasSize(4);
+                    caller.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            load = query.get();
+        }
+        expect(restriction, expected);
     }
 
     /** Also asserts that only a refusal changes the exit code. */

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Builds the fields of the admin commands that list connections, sessions, ephemeral znodes and watches. */
 public final class ClientReports {
     /** Deviation: listings are truncated, because copying them blocks clients. The error field gives the number of omitted entries. */
-    static final int MAX_ENTRIES = 100_000;
+    public static final int MAX_ENTRIES = 100_000;
 
     /** The fields to report for each connection. */
     public enum ConnectionDetail {

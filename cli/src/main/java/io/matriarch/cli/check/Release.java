@@ -1,18 +1,30 @@
-package io.matriarch.cli.adopt;
+package io.matriarch.cli.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An Apache ZooKeeper release. See docs/compatibility.md for the releases that can share an ensemble with Matriarch. */
-record Release(int major, int minor, int patch) {
+public record Release(int major, int minor, int patch) {
     private static final Pattern JAR = Pattern.compile("zookeeper-(\\d+)\\.(\\d+)\\.(\\d+)[^/]*\\.jar");
+    private static final Pattern VERSION = Pattern.compile("Zookeeper version: (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+
+    /** Returns the distinct releases in responses to {@code srvr}. */
+    static List<Release> reportedIn(String responses) {
+        return VERSION.matcher(responses)
+                .results()
+                .map(Release::parse)
+                .distinct()
+                .toList();
+    }
 
     /** Reads the release from the name of the first ZooKeeper jar, or link to one, in {@code places}; null if there is none. */
-    static @Nullable Release among(Collection<Path> places) {
+    public static @Nullable Release among(Collection<Path> places) {
         for (Path place : places) {
             Release named = of(place);
             if (named != null) {
@@ -34,17 +46,18 @@ record Release(int major, int minor, int patch) {
             // Fall back to the link's own name.
         }
         Matcher matcher = JAR.matcher(name);
-        return matcher.matches()
-                ? new Release(
-                        Integer.parseInt(matcher.group(1)),
-                        Integer.parseInt(matcher.group(2)),
-                        Integer.parseInt(matcher.group(3)))
-                : null;
+        return matcher.matches() ? parse(matcher) : null;
+    }
+
+    private static Release parse(MatchResult numbers) {
+        return new Release(
+                Integer.parseInt(numbers.group(1)),
+                Integer.parseInt(numbers.group(2)),
+                Integer.parseInt(numbers.group(3)));
     }
 
     /** Returns why this release cannot share an ensemble with Matriarch, with the fix; null if it can. */
-    @Nullable
-    String obstacle() {
+    public @Nullable String obstacle() {
         boolean isLastOf34 = major == 3 && minor == 4 && patch >= 14;
         boolean isOld = major < 3 || (major == 3 && (minor < 5 || (minor == 5 && patch < 10)) && !isLastOf34);
         if (isOld) {
