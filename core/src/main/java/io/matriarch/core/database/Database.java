@@ -47,7 +47,7 @@ public final class Database {
 
     public Database(DataTree tree, MemoryBudget budget) {
         this.tree = tree;
-        this.memory = new MemoryLimits(budget);
+        this.memory = new MemoryLimits(budget, () -> this.tree.heapBytes());
     }
 
     public MemoryLimits memory() {

@@ -9,8 +9,8 @@ package io.matriarch.core.database;
 public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
-    /** A server holds two trees while it receives a snapshot. The last third of the heap is for buffers and garbage. */
-    public static final int DEFAULT_TREE_PERCENT = 33;
+    /** Holds two thirds of the heap in data, with the overhead of large znodes. */
+    public static final int DEFAULT_TREE_PERCENT = 71;
 
     /** For a host that does not know its heap size. */
     public static final MemoryBudget UNLIMITED = new MemoryBudget(NO_LIMIT, NO_LIMIT);
@@ -30,6 +30,31 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     /** A budget in which the tree may use {@code treePercent} of the heap; 0 means no limit. */
     public static MemoryBudget of(long heapBytes, int treePercent) {
         return new MemoryBudget(heapBytes, treePercent == 0 ? NO_LIMIT : heapBytes / 100 * treePercent);
+    }
+
+    /** The heap without what the JVM and an idle server need, and without the free space that garbage collection needs. */
+    public long usableBytes() {
+        return heapBytes - Math.min(heapBytes / 3, (9L << 20) + heapBytes / 20);
+    }
+
+    /** The part of {@link #usableBytes} that state may never take from the buffers. */
+    public long minBufferBytes() {
+        return Math.min(heapBytes / 3, Math.max(12L << 20, heapBytes / 100 * 12));
+    }
+
+    /** The room above the tree limit that only sessions and small ephemeral znodes may use. */
+    public long reserveBytes() {
+        return heapBytes / 64;
+    }
+
+    /** The unit by which a {@link Reservation} stays ahead of its use. */
+    long marginBytes() {
+        return heapBytes / 100;
+    }
+
+    /** Whether the operator allows the tree more than the default, so that nothing else lowers its limit. */
+    boolean isTreeLimitRaised() {
+        return treeLimitBytes > heapBytes / 100 * DEFAULT_TREE_PERCENT;
     }
 
     /** Whether the heap size is known. */

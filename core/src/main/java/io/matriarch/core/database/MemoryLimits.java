@@ -5,6 +5,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class MemoryLimits {
     }
 
     private final MemoryBudget budget;
+    private final HeapLedger ledger;
     private final Map<Long, Long> reported = new TreeMap<>();
     private final long[] rejected = new long[Shortage.values().length];
     private final long[] warnedWallMillis = new long[Shortage.values().length];
@@ -35,9 +37,14 @@ public final class MemoryLimits {
     private @Nullable ServerId limitedBy;
     private boolean isNearLimit;
 
-    public MemoryLimits(MemoryBudget budget) {
+    public MemoryLimits(MemoryBudget budget, LongSupplier treeBytes) {
+        this.ledger = new HeapLedger(budget, treeBytes);
         this.budget = budget;
         this.treeLimitBytes = budget.treeLimitBytes();
+    }
+
+    public HeapLedger ledger() {
+        return ledger;
     }
 
     public MemoryBudget budget() {

@@ -159,6 +159,7 @@ public final class Peer {
             history.identity().newcomers().serving();
             integrity.dispute().serves();
         }
+        history.memory().ledger().tick(zab.now());
         history.memory().check(history.tree().heapBytes(), out);
         checkInvariants();
         return effectsView;

@@ -141,8 +141,17 @@ public sealed interface Effect {
         }
     }
 
-    /** Closes a connection of any kind after the data already sent. No LinkDown follows. */
-    record CloseLink(LinkId link, String reason) implements Effect {
+    /**
+     * Closes a connection of any kind. No LinkDown follows.
+     *
+     * @param discardsOutput whether the host must free the output that a client has not read, instead of sending it first
+     */
+    record CloseLink(LinkId link, String reason, boolean discardsOutput) implements Effect {
+        /** Closes the connection after the data already sent. */
+        public CloseLink(LinkId link, String reason) {
+            this(link, reason, false);
+        }
+
         @Override
         public void performOn(Handler handler) {
             handler.on(this);

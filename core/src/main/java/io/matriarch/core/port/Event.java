@@ -211,6 +211,9 @@ public sealed interface Event {
         }
     }
 
+    /** The host closes this connection because of a limit. LinkDown follows. The session ends if its client could miss an event. */
+    record ClientEvicted(LinkId link) implements OfClient {}
+
     /** An operator requests closing this session, whichever server its client is connected to. */
     record SessionEndRequested(long sessionId) implements OfClient {}
 

@@ -100,7 +100,7 @@ public final class TxnPreparation {
         this.pending = new PendingTree(tree, isDigesting);
         this.quotas = new QuotaChecks(tree, config.enforcesQuotas());
         this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas);
-        this.admission = new WriteAdmission(tree, new MemoryLimits(MemoryBudget.UNLIMITED), effect -> {});
+        this.admission = new WriteAdmission(tree, new MemoryLimits(MemoryBudget.UNLIMITED, () -> 0), effect -> {});
     }
 
     /**

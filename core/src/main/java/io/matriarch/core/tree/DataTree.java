@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class DataTree {
     private final PathIndex index = new PathIndex();
     private final NodeDigest digests = new NodeDigest();
     private final Ephemerals ephemerals = new Ephemerals();
+    private final ListingSizes listingSizes = new ListingSizes();
     private final Set<Znode> containers = new LinkedHashSet<>();
     private final Set<Znode> ttlNodes = new LinkedHashSet<>();
     private final List<TreeView> views = new ArrayList<>();
@@ -60,6 +62,7 @@ public final class DataTree {
 
     private long digest;
     private long dataBytes;
+    private Consumer<byte[]> releaseListener = array -> {};
     private long znodeHeapBytes;
     private @Nullable TxnHeader lastLarge;
 
@@ -216,6 +219,21 @@ public final class DataTree {
 
     public int ephemeralCount() {
         return ephemerals.count();
+    }
+
+    /** The size of the names of a znode's children in a response. Takes constant time. */
+    public long childNamesBytes(Znode parent) {
+        return listingSizes.of(parent);
+    }
+
+    /** The size of the paths of a session's ephemeral znodes in a response. Takes constant time. */
+    public long ephemeralPathsBytes(long sessionId) {
+        return ephemerals.pathsBytes(sessionId);
+    }
+
+    /** Sets the listener that receives the array behind {@link Znode#data} when the tree drops it. */
+    public void setReleaseListener(Consumer<byte[]> listener) {
+        releaseListener = listener;
     }
 
     public int sessionCount() {
@@ -442,6 +460,7 @@ public final class DataTree {
     void putData(Znode node, @Nullable Bytes data) {
         dataBytes -= node.dataLength();
         znodeHeapBytes -= HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
+        releaseListener.accept(node.content);
         node.content = ZnodeContent.withData(node.content, data);
         znodeHeapBytes += HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
         dataBytes += node.dataLength();
@@ -472,6 +491,7 @@ public final class DataTree {
         saveInViews(node.parent);
         node.parent.linkChild(node);
         node.parent.mutableDetails().childCount++;
+        listingSizes.added(node.parent, node);
         dataBytes += path.length() + node.dataLength();
         znodeHeapBytes += HeapEstimate.ofZnode(path, node);
         digest += digests.of(node, path);
@@ -490,6 +510,8 @@ public final class DataTree {
         index.remove(node, path);
         acls.release(node.aclEntry());
         saveInViews(node.parent);
+        releaseListener.accept(node.content);
+        listingSizes.removing(node.parent, node);
         node.parent.mutableDetails().childCount--;
         boolean isShown = false;
         for (int i = 0; i < views.size(); i++) {

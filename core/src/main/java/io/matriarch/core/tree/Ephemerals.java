@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The ephemeral znodes of each session, oldest first. Optimized for the common case of one znode per session, as in an election. */
 final class Ephemerals {
-    /** Each value is a single {@link Znode} or a set of them. */
+    /** Each value is a single {@link Znode} or {@link Several}. */
     private final LongTable<Object> bySession = new LongTable<>();
 
     private int count;
@@ -22,12 +22,12 @@ final class Ephemerals {
         if (known == null) {
             bySession.putLong(node.owner(), node);
         } else if (known instanceof Znode one) {
-            Set<Znode> several = new LinkedHashSet<>(4);
+            Several several = new Several();
             several.add(one);
             several.add(node);
             bySession.putLong(node.owner(), several);
         } else {
-            severalIn(known).add(node);
+            ((Several) known).add(node);
         }
         count++;
     }
@@ -40,10 +40,10 @@ final class Ephemerals {
         if (known == node) {
             bySession.remove(node.owner());
         } else {
-            Set<Znode> several = severalIn(known);
+            Several several = (Several) known;
             several.remove(node);
-            if (several.size() == 1) {
-                bySession.putLong(node.owner(), several.iterator().next());
+            if (several.nodes.size() == 1) {
+                bySession.putLong(node.owner(), several.nodes.iterator().next());
             }
         }
         count--;
@@ -65,7 +65,7 @@ final class Ephemerals {
         if (known == null) {
             return List.of();
         }
-        return known instanceof Znode one ? List.of(one) : List.copyOf(severalIn(known));
+        return known instanceof Znode one ? List.of(one) : List.copyOf(((Several) known).nodes);
     }
 
     /** Returns a copy of the ids of the sessions that own ephemeral znodes. */
@@ -73,8 +73,35 @@ final class Ephemerals {
         return List.copyOf(bySession.keySet());
     }
 
-    @SuppressWarnings("unchecked") // add stores only znodes and sets of znodes
-    private static Set<Znode> severalIn(Object known) {
-        return (Set<Znode>) known;
+    /** Returns the size of the session's paths in a response. */
+    long pathsBytes(long sessionId) {
+        Object known = bySession.get(sessionId);
+        if (known == null) {
+            return 0;
+        }
+        return known instanceof Znode one ? pathBytes(one) : ((Several) known).pathsBytes;
+    }
+
+    private static long pathBytes(Znode node) {
+        long bytes = Integer.BYTES;
+        for (Znode at = node; at.parent != null; at = at.parent) {
+            bytes += at.listedBytes() - Integer.BYTES + 1;
+        }
+        return bytes;
+    }
+
+    private static final class Several {
+        final Set<Znode> nodes = new LinkedHashSet<>(4);
+        long pathsBytes;
+
+        void add(Znode node) {
+            nodes.add(node);
+            pathsBytes += pathBytes(node);
+        }
+
+        void remove(Znode node) {
+            nodes.remove(node);
+            pathsBytes -= pathBytes(node);
+        }
     }
 }

@@ -165,11 +165,14 @@ public final class Znode {
     public long childNamesBytes() {
         long bytes = 0;
         for (Znode child = details.firstChild; child != null; child = child.next) {
-            bytes += child.isDeleted()
-                    ? 0
-                    : Integer.BYTES + ZnodeContent.nameAndDataBytes(child.content) - child.dataLength();
+            bytes += child.isDeleted() ? 0 : child.listedBytes();
         }
         return bytes;
+    }
+
+    /** The size of the name in a list. It is exact for ASCII, and within a factor of two otherwise. */
+    int listedBytes() {
+        return Integer.BYTES + ZnodeContent.nameAndDataBytes(content) - dataLength();
     }
 
     public int version() {

@@ -1,0 +1,112 @@
+package io.matriarch.core.database;
+
+import io.matriarch.core.port.Now;
+import java.util.function.LongSupplier;
+
+/**
+ * The one account of a server's heap, from which every memory limit follows (ADR 14). <i>State</i> is the tree and the {@link Reservation}s
+ * for clients; it is never evicted for other state. <i>Buffers</i> share all that the state leaves, so their limits change with the tree.
+ */
+public final class HeapLedger {
+    /** A kind of buffer. The parts add up to one. */
+    public enum Buffer {
+        /** Requests of clients, from their first byte to their response. */
+        REQUESTS(1),
+        /** Responses and events that clients have not read, and the old data that only they retain. */
+        OUTPUT(4),
+        /** Transactions on their way to disks and peers, and the old data that snapshots retain. */
+        REPLICATION(3);
+
+        private final int eighths;
+
+        Buffer(int eighths) {
+            this.eighths = eighths;
+        }
+    }
+
+    private final MemoryBudget budget;
+    private final LongSupplier treeBytes;
+    private final Reservation watches;
+    private final Reservation connections;
+    private long openOutputBytes;
+    private long hostOutputBytes;
+
+    /** Creates the ledger of a server whose tree currently uses {@code treeBytes}. */
+    public HeapLedger(MemoryBudget budget, LongSupplier treeBytes) {
+        this.budget = budget;
+        this.treeBytes = treeBytes;
+        this.watches = new Reservation(this, 2 * budget.marginBytes());
+        this.connections = new Reservation(this, budget.marginBytes());
+    }
+
+    /** The reservation for watches and identities. */
+    public Reservation watches() {
+        return watches;
+    }
+
+    /** The reservation for the fixed costs of connections. */
+    public Reservation connections() {
+        return connections;
+    }
+
+    /** Lets the reservations shrink as time passes. */
+    public void tick(Now now) {
+        watches.tick(now);
+        connections.tick(now);
+    }
+
+    /** This server's limit for the tree, without the reserve for coordination. */
+    public long treeLimitBytes() {
+        if (budget.isTreeLimitRaised()) {
+            return budget.treeLimitBytes();
+        }
+        return Math.max(1, Math.min(budget.treeLimitBytes(), unreservedBytes()));
+    }
+
+    /** The current limit of one kind of buffer. */
+    public long limitBytes(Buffer buffer) {
+        long leftBytes = budget.usableBytes() - treeBytes.getAsLong() - watches.usedBytes() - connections.usedBytes();
+        return Math.max(budget.minBufferBytes() / 2, leftBytes) / 8 * buffer.eighths;
+    }
+
+    /** The most that one response may currently take, apart from the data that it shares with the tree. */
+    public long maxResponseBytes() {
+        return limitBytes(Buffer.OUTPUT) / 8 * 5;
+    }
+
+    /** The part of {@link Buffer#OUTPUT} that the core holds for open connections. */
+    public long openOutputBytes() {
+        return openOutputBytes;
+    }
+
+    public void setOpenOutputBytes(long bytes) {
+        openOutputBytes = bytes;
+    }
+
+    /** The part of {@link Buffer#OUTPUT} that only the host knows, such as the last responses of closed connections. */
+    public long hostOutputBytes() {
+        return hostOutputBytes;
+    }
+
+    public void setHostOutputBytes(long bytes) {
+        hostOutputBytes = bytes;
+    }
+
+    /** The room for larger reservations. They leave the tree a margin, so that they alone never make it full. */
+    long reservableBytes() {
+        return Math.max(0, unreservedBytes() - treeBytes.getAsLong() - 2 * budget.marginBytes());
+    }
+
+    /** The room for state that another server has already accepted, which may take half of the minimum for buffers. */
+    long overdraftBytes() {
+        return Math.max(0, unreservedBytes() - treeBytes.getAsLong() + budget.minBufferBytes() / 2);
+    }
+
+    private long unreservedBytes() {
+        return budget.usableBytes()
+                - budget.minBufferBytes()
+                - budget.reserveBytes()
+                - watches.reservedBytes()
+                - connections.reservedBytes();
+    }
+}

@@ -1,0 +1,73 @@
+package io.matriarch.core.database;
+
+import io.matriarch.core.port.Now;
+
+/**
+ * The part of the heap that is set aside for one kind of client state. It stays a margin ahead of the use while the heap has room, and the
+ * tree cannot grow into it. It shrinks only after a minute or two, so that clients can reconnect or set the watches that have just fired.
+ */
+public final class Reservation {
+    private static final long PERIOD_MILLIS = 60_000;
+
+    private final HeapLedger ledger;
+    private final long marginBytes;
+    private long reservedBytes;
+    private long usedBytes;
+
+    /** The highest use in the current period. */
+    private long peakBytes;
+
+    private long periodStartNanos;
+
+    Reservation(HeapLedger ledger, long marginBytes) {
+        this.ledger = ledger;
+        this.marginBytes = marginBytes;
+        this.reservedBytes = marginBytes;
+    }
+
+    /** Records the current use, reserves more if possible, and returns whether the reservation covers the use. */
+    public boolean use(long bytes) {
+        usedBytes = bytes;
+        peakBytes = Math.max(peakBytes, bytes);
+        if (isTight()) {
+            reservedBytes += Math.min(bytes + marginBytes - reservedBytes, ledger.reservableBytes());
+        }
+        return bytes <= reservedBytes;
+    }
+
+    /** Whether less than half of the margin is left. */
+    public boolean isTight() {
+        return reservedBytes - usedBytes < marginBytes / 2;
+    }
+
+    /** Extends the reservation to the current use if the buffers can spare that much, and returns whether they can. */
+    public boolean overdraw() {
+        if (usedBytes - reservedBytes > ledger.overdraftBytes()) {
+            return false;
+        }
+        reservedBytes = Math.max(reservedBytes, usedBytes);
+        return true;
+    }
+
+    /** Releases the unused part at once, because the client that needed it cannot return. */
+    public void release() {
+        peakBytes = usedBytes;
+        reservedBytes = Math.min(reservedBytes, usedBytes + marginBytes);
+    }
+
+    public long reservedBytes() {
+        return reservedBytes;
+    }
+
+    public long usedBytes() {
+        return usedBytes;
+    }
+
+    void tick(Now now) {
+        if (Math.abs(now.millisSince(periodStartNanos)) >= PERIOD_MILLIS) {
+            periodStartNanos = now.nanos();
+            reservedBytes = Math.min(reservedBytes, peakBytes + marginBytes);
+            peakBytes = usedBytes;
+        }
+    }
+}
