@@ -23,6 +23,11 @@ public final class TreeView implements AutoCloseable {
     /** Marks a znode that was created after the view although its czxid is within the view's range. */
     private static final ZnodeState BORN_LATER = new ZnodeState(Znode.root());
 
+    /** A {@link ZnodeState} and its slots in the map. */
+    private static final int STATE_BYTES = 112;
+    /** A deleted {@link Znode}, its details and its slot in the list. */
+    private static final int DELETED_BYTES = 128;
+
     private final DataTree tree;
 
     /** No znode of the view has a greater czxid. */
@@ -30,6 +35,7 @@ public final class TreeView implements AutoCloseable {
 
     private final IdentityHashMap<Znode, ZnodeState> saved = new IdentityHashMap<>();
     private final List<Znode> deleted = new ArrayList<>();
+    private long retainedBytes;
 
     TreeView(DataTree tree) {
         this.tree = tree;
@@ -46,6 +52,11 @@ public final class TreeView implements AutoCloseable {
         return new TreeWalk(this, parent, isRecursive);
     }
 
+    /** An upper bound on the heap that this view retains in addition to the tree. Takes constant time. */
+    public long retainedBytes() {
+        return retainedBytes;
+    }
+
     /** Releases the state that was retained for this view. */
     @Override
     public void close() {
@@ -57,6 +68,7 @@ public final class TreeView implements AutoCloseable {
         }
         deleted.clear();
         saved.clear();
+        retainedBytes = 0;
     }
 
     // --- for the tree --------------------------------------------------------------------------------------------
@@ -65,6 +77,7 @@ public final class TreeView implements AutoCloseable {
     void save(Znode node) {
         if (node.czxid <= newest && !saved.containsKey(node)) {
             remember(node, new ZnodeState(node));
+            retainedBytes += HeapEstimate.ofArray(node.content.length);
         }
     }
 
@@ -81,6 +94,9 @@ public final class TreeView implements AutoCloseable {
             return false;
         }
         deleted.add(node);
+        retainedBytes += DELETED_BYTES;
+        // Cursors read only the name from the znode itself.
+        node.content = saved.get(node).content();
         return true;
     }
 
@@ -91,16 +107,16 @@ public final class TreeView implements AutoCloseable {
     }
 
     private void remember(Znode node, ZnodeState state) {
-        node.mutableDetails();
+        retainedBytes += STATE_BYTES;
         saved.put(node, state);
     }
 
     // --- for cursors ---------------------------------------------------------------------------------------------
 
-    /** Skips the lookup for unmodified znodes, which are the majority. A lookup makes the JVM compute an identity hash. */
+    /** Returns null if the znode has not changed since the view was opened. */
     @Nullable
     ZnodeState savedOf(Znode node) {
-        return node.isUntouched() || saved.isEmpty() ? null : saved.get(node);
+        return saved.isEmpty() ? null : saved.get(node);
     }
 
     /** Returns the first znode of the view among {@code from} and its later siblings, or null if there is none. */

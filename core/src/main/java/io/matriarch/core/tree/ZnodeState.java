@@ -32,6 +32,10 @@ final class ZnodeState {
         pzxid = node.pzxid();
     }
 
+    byte[] content() {
+        return content;
+    }
+
     NodeRecord record(String path) {
         return new NodeRecord(
                 path,
