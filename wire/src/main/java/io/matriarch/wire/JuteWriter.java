@@ -13,7 +13,13 @@ public final class JuteWriter {
     private static final int DEFAULT_CAPACITY = 256;
     private static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;
 
-    /** Output up to this size is always copied. */
+    /** A sharing writer never copies a buffer of this size. The server's memory accounting relies on that. */
+    private static final int ALWAYS_SHARED_BYTES = 16 * 1024;
+
+    /** A sharing writer moves its content out of a full array of this size, instead of doubling the array. */
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    /** Smaller buffers are copied until the output has this size. */
     private static final int COPIED_BYTES = 128 * 1024;
 
     /** A reference to a smaller buffer costs as much as a copy. */
@@ -23,7 +29,12 @@ public final class JuteWriter {
     private int length;
     private boolean isSharing;
     private @Nullable List<Shared> shared;
+
+    /** The size of the content that is not in the array. */
     private int sharedBytes;
+
+    /** The content that has been moved out of the array. Its first piece starts at index 0 of a private copy. */
+    private @Nullable List<Bytes> moved;
 
     /** A buffer that belongs before index {@code at} of the array. */
     private record Shared(int at, Bytes bytes) {}
@@ -53,12 +64,14 @@ public final class JuteWriter {
         length = 0;
         isSharing = false;
         shared = null;
+        moved = null;
         sharedBytes = 0;
     }
 
     /**
      * Like {@link #reset}, but until the next reset, long output refers to the buffers that are written instead of copying them. Those
-     * buffers must never change. If {@link #totalLength} then exceeds {@link #length}, only {@link #pieces} returns the whole content.
+     * buffers must never change. If {@link #totalLength} then exceeds {@link #length}, only {@link #pieces} returns the whole content,
+     * and {@link #setInt} reaches only the header at its start.
      */
     public void resetToShare() {
         reset();
@@ -72,8 +85,13 @@ public final class JuteWriter {
 
     /** Returns the content in order, including shared buffers. Later writes never affect the result. */
     public List<Bytes> pieces() {
+        List<Bytes> pieces = moved == null ? new ArrayList<>() : new ArrayList<>(moved);
+        copyTo(pieces);
+        return pieces;
+    }
+
+    private void copyTo(List<Bytes> pieces) {
         byte[] own = Arrays.copyOf(array, length);
-        List<Bytes> pieces = new ArrayList<>();
         int from = 0;
         for (Shared next : shared == null ? List.<Shared>of() : shared) {
             pieces.add(Bytes.wrap(own, from, next.at - from));
@@ -81,7 +99,6 @@ public final class JuteWriter {
             from = next.at;
         }
         pieces.add(Bytes.wrap(own, from, length - from));
-        return pieces;
     }
 
     /**
@@ -122,10 +139,11 @@ public final class JuteWriter {
 
     /** Overwrites the four bytes at {@code at} that were written before. */
     public void setInt(int at, int value) {
-        if (at < 0 || at > length - 4) {
-            throw new IndexOutOfBoundsException("int at " + at + " of " + length);
+        int end = moved == null ? length : moved.get(0).length();
+        if (at < 0 || at > end - 4) {
+            throw new IndexOutOfBoundsException("int at " + at + " of " + end);
         }
-        BigEndian.putInt(array, at, value);
+        BigEndian.putInt(moved == null ? array : moved.get(0).array(), at, value);
     }
 
     /** Writes an eight-byte integer. */
@@ -156,7 +174,8 @@ public final class JuteWriter {
     }
 
     private boolean tryShare(Bytes value) {
-        if (value.length() < MIN_SHARED_BYTES || (long) totalLength() + value.length() <= COPIED_BYTES) {
+        boolean isLong = (long) totalLength() + value.length() > COPIED_BYTES;
+        if (value.length() < (isLong ? MIN_SHARED_BYTES : ALWAYS_SHARED_BYTES)) {
             return false;
         }
         shared = shared == null ? new ArrayList<>() : shared;
@@ -234,14 +253,30 @@ public final class JuteWriter {
 
     /** Makes room for {@code otherBytes} and these buffers at once. Growing by doubling would copy a long list several times. */
     public void reserveFor(long otherBytes, List<Bytes> buffers) {
+        if (isSharing) {
+            return;
+        }
         long bytes = otherBytes;
         for (Bytes buffer : buffers) {
-            bytes += Integer.BYTES + (isSharing && buffer.length() >= MIN_SHARED_BYTES ? 0 : buffer.length());
+            bytes += Integer.BYTES + buffer.length();
         }
         reserve(bytes);
     }
 
     private void reserve(long more) {
+        if (more > array.length - length) {
+            makeRoom(more);
+        }
+    }
+
+    private void makeRoom(long more) {
+        if (isSharing && length > 0 && array.length >= CHUNK_BYTES) {
+            moved = moved == null ? new ArrayList<>() : moved;
+            copyTo(moved);
+            shared = null;
+            sharedBytes = Math.addExact(sharedBytes, length);
+            length = 0;
+        }
         if (more > array.length - length) {
             grow(length + more);
         }

@@ -214,6 +214,9 @@ public sealed interface Event {
     /** The host closes this connection because of a limit. LinkDown follows. The session ends if its client could miss an event. */
     record ClientEvicted(LinkId link) implements OfClient {}
 
+    /** The host delays reading a request of this connection for lack of memory. This counts as activity of its session. */
+    record ClientDelayed(LinkId link) implements OfClient {}
+
     /** An operator requests closing this session, whichever server its client is connected to. */
     record SessionEndRequested(long sessionId) implements OfClient {}
 

@@ -92,6 +92,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private boolean isInputEnded;
 
     private boolean isOutputEnded;
+    private boolean isClosed;
     // ConnectedClients maintains the next three fields.
     String ip;
     int place = -1;
@@ -137,9 +138,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         reply.encodeFramed(scratch);
         append(scratch);
         if (reply.body() instanceof WatchEvent event) {
-            port.metrics().watchEventSent(reply.zxid(), event, scratch.length());
+            port.metrics().watchEventSent(reply.zxid(), event, scratch.totalLength());
             if (load != null) {
-                load.notified(event.path(), scratch.length());
+                load.notified(event.path(), scratch.totalLength());
             }
         } else {
             if (load != null) {
@@ -152,6 +153,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             }
             answered(scratch, reply.err() != ErrorCode.OK);
         }
+        // The writer must not retain shared buffers.
+        scratch.reset();
     }
 
     /** Sends LinkWritable to the core when the socket has accepted everything sent so far. */
@@ -194,6 +197,12 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
         forget();
         closeAfterFlush();
+    }
+
+    /** Closes the connection at once and frees its unsent output. The core receives no further events for it. */
+    public void abort() {
+        forget();
+        closeNow();
     }
 
     private void append(JuteWriter scratch) {
@@ -252,7 +261,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 conduit.close();
             }
         } else if (isStalled) {
-            fail(warnNotReading(stalledMillis, ""));
+            closeForLimit(warnNotReading(stalledMillis, ""));
         } else if (memory != null
                 && memory.heldBytes() > 0
                 && port.requestMemory().hasWaiting()) {
@@ -266,14 +275,18 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** The encoded responses that wait for a client that has read nothing since the previous check; otherwise 0. */
-    long stalledBytes(long nowNanos) {
-        return outbox.stalledMillis(nowNanos) > 0 ? outbox.backlogBytes() : 0;
-    }
-
     /** Closes the connection to free its memory. */
     void evict(String reason) {
-        port.warn(ClientWarnings.Kind.MEMORY, "Closing a connection from " + ip + ": " + reason + ".");
+        port.warn(
+                ClientWarnings.Kind.MEMORY,
+                "Closing a connection from " + ip + " (" + describe() + "): " + reason + ".");
+        closeForLimit(reason);
+    }
+
+    private void closeForLimit(String reason) {
+        if (phase == Phase.FRAMES) {
+            port.events().add(new Event.ClientEvicted(requiredId()));
+        }
         fail(reason);
     }
 
@@ -446,7 +459,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     @Override
     public void closed() {
-        outbox.discard();
         fail("closed by the client");
         port.left(this, id);
     }
@@ -455,13 +467,23 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Sends the response to a four-letter word and closes the connection. */
     void answer(String text) {
+        if (isClosed) {
+            return;
+        }
         outbox.appendShared(Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
         closeAfterFlush();
     }
 
     private void fail(String reason) {
         dropped(reason);
+        closeNow();
+    }
+
+    private void closeNow() {
         phase = Phase.CLOSING;
+        isClosed = true;
+        outbox.discard();
+        port.closingOutput().remove(outbox);
         releaseMemory();
         conduit.close();
     }
@@ -488,6 +510,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         releaseMemory();
         adjustReading();
         outbox.endThen(isTaken -> {
+            port.closingOutput().remove(outbox);
             if (isTaken && !isInputEnded) {
                 isOutputEnded = true;
                 sinceNanos = System.nanoTime();
@@ -496,6 +519,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 conduit.close();
             }
         });
+        if (!isClosed && outbox.backlogBytes() > 0) {
+            port.closingOutput().add(outbox, this::evict, System.nanoTime());
+            port.scheduleMemoryScan();
+        }
     }
 
     /** Warns that the client is disconnected because it does not read its responses. Returns the reason without {@code more}. */

@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -33,6 +34,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -52,7 +54,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ClientPort {
     private static final int STALL_SCAN_MILLIS = 1000;
-    private static final int MIN_SPARE_BYTES = 1024;
+    private static final int MEMORY_SCAN_MILLIS = 50;
+    private static final int MIN_SPARE_BYTES = 128;
 
     private final EventQueue events;
     private final LinkTable links;
@@ -76,6 +79,14 @@ public final class ClientPort {
     private final RequestMemory requestMemory;
     private final LoadProfiler profiler;
     private final Executor nextTurn;
+    private final EventLoop loop;
+    private final ClosingOutput closingOutput = new ClosingOutput(this::ledger);
+    private boolean isMemoryScanDue;
+
+    /** The ledger of an empty server until the core has started, and then the core's. */
+    private HeapLedger ledger;
+
+    private boolean hasCoreLedger;
 
     /** The server state that four-letter words report. */
     public interface Answers extends WordSource {
@@ -131,6 +142,8 @@ public final class ClientPort {
         this.touched = touched;
         this.config = config;
         this.answers = answers;
+        this.loop = transport.loop();
+        this.ledger = new HeapLedger(config.memory(), () -> 0);
         this.connections = new ConnectedClients(config);
         this.requestMemory = new RequestMemory(config.memory().requestBytes());
         this.words = new FourLetterWordHandler(config, answers, transport.loop());
@@ -300,7 +313,35 @@ public final class ClientPort {
     /** Closes connections that have stopped reading or have sent no handshake in time. */
     void closeStalled(long nowNanos) {
         connections.copy().forEach(link -> link.closeIfStalled(nowNanos));
-        StalledReaders.evict(connections.copy(), config.memory().stalledResponseBytes(), nowNanos);
+    }
+
+    private HeapLedger ledger() {
+        PeerInspection inspection = hasCoreLedger ? null : answers.inspection();
+        if (inspection != null) {
+            ledger = inspection.memory().ledger();
+            hasCoreLedger = true;
+        }
+        return ledger;
+    }
+
+    /** Scans at short intervals for as long as a connection waits for memory or may hold it too long. */
+    void scheduleMemoryScan() {
+        if (!isMemoryScanDue) {
+            isMemoryScanDue = true;
+            loop.schedule(this::scanMemory, MEMORY_SCAN_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void scanMemory() {
+        isMemoryScanDue = false;
+        closingOutput.enforce(System.nanoTime());
+        if (!closingOutput.isEmpty()) {
+            scheduleMemoryScan();
+        }
+    }
+
+    ClosingOutput closingOutput() {
+        return closingOutput;
     }
 
     RequestMemory requestMemory() {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that uses a Netty channel: to another server, or from a client that may use TLS. */
@@ -28,13 +29,18 @@ public final class ChannelConduit implements Conduit {
     }
 
     @Override
-    public int writeNow(byte[] array, int length) {
+    public boolean canWriteNow() {
         if (!hasSent) {
             // By the first write, it is known whether the connection uses TLS.
             hasSent = true;
             socket = PlainSocket.of(channel);
         }
-        return socket == null ? 0 : socket.writeNow(array, length);
+        return socket != null;
+    }
+
+    @Override
+    public int writeNow(byte[] array, int length) {
+        return canWriteNow() ? Objects.requireNonNull(socket).writeNow(array, length) : 0;
     }
 
     @Override

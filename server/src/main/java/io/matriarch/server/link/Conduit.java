@@ -17,7 +17,12 @@ public interface Conduit {
      */
     int writeNow(byte[] array, int length);
 
-    /** Queues bytes for sending, and takes ownership of {@code array}. */
+    /** Whether {@link #writeNow} can write at all. With TLS, it cannot. */
+    default boolean canWriteNow() {
+        return true;
+    }
+
+    /** Queues bytes for sending. They must never change. */
     void write(byte[] array, int offset, int length);
 
     /** Sends as much queued output as the socket accepts. */

@@ -13,10 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the output of one connection during a batch, so that a single system call sends it at the end. A client's large response is
- * paced: each turn of the event loop copies, encrypts and sends only a part of it. Core thread only.
+ * paced: each turn of the event loop copies, encrypts and sends only a part of it. While a client does not read, its outbox holds
+ * only exact copies of small messages and references to large buffers. Core thread only.
  */
 public final class Outbox {
-    private static final int MIN_BYTES = 1024;
+    private static final int MIN_BYTES = 128;
+
+    /** The least that is gathered or encrypted at once, however many clients share the memory. */
+    private static final int MIN_CHUNK_BYTES = 4096;
+
+    /** Two TLS records. */
+    private static final int MAX_ENCRYPTED_BYTES = 32 * 1024;
+
     /** Above this size, copying costs more than an additional write. */
     private static final int MAX_GATHERED_BYTES = 256 * 1024;
 
@@ -28,7 +36,7 @@ public final class Outbox {
     /** Runs a task in the next turn of the event loop. Null if output is not paced. */
     private final @Nullable Executor nextTurn;
 
-    /** The output after {@link #gathered}, or null if there is none. */
+    /** The output before {@link #gathered}, or null if there is none. */
     private @Nullable PacedOutput paced;
 
     /** Whether the next part of {@link #paced} waits for the socket or for its turn. */
@@ -82,28 +90,54 @@ public final class Outbox {
             append(bytes.array(), bytes.offset(), bytes.length());
             return;
         }
-        paced = paced == null ? new PacedOutput() : paced;
-        paced.add(bytes);
+        queueGathered(0).add(bytes);
         appended(bytes.length());
     }
 
     /** Appends a copy of {@code count} bytes. */
     public void append(byte[] array, int offset, int count) {
-        if (paced != null) {
-            appendShared(Bytes.wrap(Arrays.copyOfRange(array, offset, offset + count)));
-            return;
-        }
-        if (length > 0 && length + count > MAX_GATHERED_BYTES) {
-            handOver(0);
-        }
         if (gathered.length - length < count) {
-            int needed = length + count;
-            gathered = Arrays.copyOf(
-                    gathered, Math.max(MIN_BYTES, Math.max(needed, Math.min(2 * length, MAX_GATHERED_BYTES))));
+            makeRoom(count);
         }
         System.arraycopy(array, offset, gathered, length, count);
         length += count;
         appended(count);
+    }
+
+    private void makeRoom(int count) {
+        if (length > 0 && length + count > chunkBytes()) {
+            if (isPaced()) {
+                queueGathered(0);
+            } else {
+                handOver(0);
+            }
+        }
+        int needed = length + count;
+        if (needed > gathered.length) {
+            gathered =
+                    Arrays.copyOf(gathered, Math.max(MIN_BYTES, Math.max(needed, Math.min(2 * length, chunkBytes()))));
+        }
+    }
+
+    private int chunkBytes() {
+        return Math.max(MIN_CHUNK_BYTES, Math.min(keptBytes, MAX_GATHERED_BYTES));
+    }
+
+    /** Moves the buffered output after the first {@code sent} bytes to the paced output, and returns that. */
+    private PacedOutput queueGathered(int sent) {
+        paced = paced == null ? new PacedOutput() : paced;
+        if (length > sent) {
+            paced.add(Bytes.wrap(Arrays.copyOfRange(gathered, sent, length)));
+        }
+        length = 0;
+        return paced;
+    }
+
+    /** Visits the output that a paced outbox still holds after a flush. */
+    public void forEachUnsent(Consumer<Bytes> action) {
+        if (paced != null) {
+            paced.forEachPiece(action);
+        }
     }
 
     private void appended(int count) {
@@ -141,20 +175,30 @@ public final class Outbox {
     /** Passes the buffered output to the socket. Paced output continues in later turns. A failure closes the connection. */
     public void flush() {
         isTouched = false;
-        if (paced == null) {
-            sendGathered();
-        } else if (!isWaiting) {
-            sendPart(paced);
+        isInUse |= length > 0;
+        int sent = paced == null && length > 0 ? conduit.writeNow(gathered, length) : 0;
+        if (paced == null && sent == length) {
+            length = 0;
+            if (sent == 0) {
+                conduit.flush();
+            }
+        } else if (isPaced()) {
+            PacedOutput rest = queueGathered(sent);
+            if (!isWaiting) {
+                sendPart(rest);
+            }
+        } else {
+            handOver(sent);
+            conduit.flush();
+        }
+        if (length == 0 && (isWaiting || gathered.length > keptBytes)) {
+            gathered = NONE;
         }
     }
 
     private void sendPart(PacedOutput rest) {
         isWaiting = true;
-        int room = (int) Math.min(MAX_GATHERED_BYTES, length + rest.bytes());
-        gathered = gathered.length < room ? Arrays.copyOf(gathered, room) : gathered;
-        length = rest.moveTo(gathered, length);
-        sendGathered();
-        rest.runDueActions();
+        rest.sendTo(conduit, Math.min(MAX_ENCRYPTED_BYTES, chunkBytes()));
         if (rest.isEmpty()) {
             paced = null;
             isWaiting = false;
@@ -173,20 +217,6 @@ public final class Outbox {
         if (paced != null) {
             sendPart(paced);
         }
-    }
-
-    private void sendGathered() {
-        if (length > 0) {
-            isInUse = true;
-            int sent = conduit.writeNow(gathered, length);
-            if (sent == length) {
-                length = 0;
-                gathered = gathered.length > keptBytes ? NONE : gathered;
-                return;
-            }
-            handOver(sent);
-        }
-        conduit.flush();
     }
 
     /** Flushes, and calls {@code outcome} when the socket has accepted everything appended so far. */

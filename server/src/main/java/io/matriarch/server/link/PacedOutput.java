@@ -2,10 +2,21 @@ package io.matriarch.server.link;
 
 import io.matriarch.wire.Bytes;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.Consumer;
 
 /** The part of a connection's output that waits for later turns of the event loop, and the actions that wait for it. Core thread only. */
 final class PacedOutput {
+    /** Each turn of the event loop sends at most about this much. */
+    private static final int TURN_BYTES = 256 * 1024;
+
+    /** A full socket gets this much to queue, so that it reports when it is writable again. */
+    private static final int PROBE_BYTES = 1024;
+
+    /** Gathers the pieces for one write. All connections of an event loop share it. */
+    private static final ThreadLocal<byte[]> GATHERED = ThreadLocal.withInitial(() -> new byte[64 * 1024]);
+
     /** Each entry is {@link Bytes} or a {@link Runnable}. */
     private final Deque<Object> entries = new ArrayDeque<>();
 
@@ -32,24 +43,75 @@ final class PacedOutput {
         return entries.isEmpty();
     }
 
-    /** Moves the oldest bytes into {@code target} from index {@code at}, up to the next action. Returns the index after the last byte. */
-    int moveTo(byte[] target, int at) {
-        int end = at;
-        while (end < target.length && entries.peek() instanceof Bytes piece) {
-            int count = Math.min(piece.length(), target.length - end);
+    void forEachPiece(Consumer<Bytes> action) {
+        for (Object entry : entries) {
+            if (entry instanceof Bytes piece) {
+                action.accept(piece);
+            }
+        }
+    }
+
+    /**
+     * Sends one turn's part of the output, or less if the socket is full.
+     *
+     * @param encryptedBytes the size of each write with TLS; a blocked connection keeps the last one in direct memory
+     */
+    void sendTo(Conduit conduit, int encryptedBytes) {
+        byte[] buffer = GATHERED.get();
+        long endBytes = Math.max(0, bytes - TURN_BYTES);
+        boolean isFull = false;
+        while (!isFull && bytes > endBytes && conduit.waitingBytes() == 0) {
+            int leftBytes = (int) Math.min(buffer.length, bytes - endBytes);
+            if (conduit.canWriteNow()) {
+                int count = copyTo(buffer, leftBytes);
+                int sent = conduit.writeNow(buffer, count);
+                skip(sent);
+                isFull = sent < count;
+                if (isFull) {
+                    queueIn(conduit, buffer, PROBE_BYTES);
+                }
+            } else {
+                queueIn(conduit, buffer, Math.min(leftBytes, encryptedBytes));
+            }
+            runDueActions();
+        }
+    }
+
+    private void queueIn(Conduit conduit, byte[] buffer, int maxBytes) {
+        int count = copyTo(buffer, maxBytes);
+        skip(count);
+        conduit.write(Arrays.copyOf(buffer, count), 0, count);
+        conduit.flush();
+    }
+
+    /** Copies the oldest bytes, up to the next action, and returns their number. */
+    private int copyTo(byte[] target, int maxBytes) {
+        int end = 0;
+        for (Object entry : entries) {
+            if (end == maxBytes || !(entry instanceof Bytes piece)) {
+                break;
+            }
+            int count = Math.min(piece.length(), maxBytes - end);
             System.arraycopy(piece.array(), piece.offset(), target, end, count);
             end += count;
-            bytes -= count;
-            entries.remove();
-            if (count < piece.length()) {
-                entries.addFirst(piece.slice(count, piece.length()));
-            }
         }
         return end;
     }
 
+    private void skip(int count) {
+        bytes -= count;
+        int left = count;
+        while (left > 0) {
+            Bytes piece = (Bytes) entries.remove();
+            if (left < piece.length()) {
+                entries.addFirst(piece.slice(left, piece.length()));
+            }
+            left -= piece.length();
+        }
+    }
+
     /** Runs the actions that no bytes precede. */
-    void runDueActions() {
+    private void runDueActions() {
         while (entries.peek() instanceof Runnable action) {
             entries.remove();
             action.run();

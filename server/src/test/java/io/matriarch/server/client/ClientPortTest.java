@@ -369,6 +369,7 @@ class ClientPortTest {
                     client.send(new Reply(1, 1, 0, new Response.Created("x".repeat(1 << 19))), new JuteWriter());
                 }
             });
+            events.next(Event.ClientEvicted.class);
             assertThat(events.next(Event.LinkDown.class).reason()).contains("session timeout 1000 ms");
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .startsWith("session 0x7 at 127.0.0.1:" + caller.socket.getLocalPort() + " has read nothing for ")
@@ -391,6 +392,7 @@ class ClientPortTest {
 
             transport.loop().execute(() -> clients.closeStalled(System.nanoTime() + 3_000_000_000L));
 
+            events.next(Event.ClientEvicted.class);
             assertThat(events.next(Event.LinkDown.class).link()).isEqualTo(stalledLink);
             Event.ClientFrame frame = events.next(Event.ClientFrame.class);
             assertThat(frame.link()).isEqualTo(largeLink);
@@ -431,15 +433,33 @@ class ClientPortTest {
     }
 
     @Test
-    void closesAStalledReaderBeforeItsTimeoutWhenUnreadResponsesExceedTheirBudget() throws Exception {
+    void closesAClosingConnectionWhoseUnreadResponsesExceedTheirLimit() throws Exception {
         open(builder -> builder.memory(MemoryBudget.of(6 << 20, 0)));
         try (Caller caller = new Caller(port)) {
             LinkId link = begin(caller, 600_000);
             Reply reply = new Reply(1, 1, 0, new Response.SaslToken(Bytes.wrap(new byte[16 << 20])));
 
-            onLoop(link, client -> client.send(reply, new JuteWriter()));
+            onLoop(link, client -> {
+                client.send(reply, new JuteWriter());
+                client.close("session closed");
+            });
 
-            assertThat(events.next(Event.LinkDown.class).reason()).contains("unread responses");
+            assertThat(events.nextTrace().sentence()).contains("session 0x7", "127.0.0.1", "unread responses", " KB");
+            assertThat(caller.readAll().length).isLessThan(16 << 20);
+        }
+    }
+
+    @Test
+    void abortDiscardsUnsentOutputWithoutAnEvent() throws Exception {
+        try (Caller caller = new Caller(port)) {
+            onLoop(begin(caller, 600_000), client -> {
+                client.send(
+                        new Reply(1, 1, 0, new Response.SaslToken(Bytes.wrap(new byte[16 << 20]))), new JuteWriter());
+                client.abort();
+            });
+
+            assertThat(caller.readAll().length).isLessThan(16 << 20);
+            assertThat(events.isEmpty()).isTrue();
         }
     }
 

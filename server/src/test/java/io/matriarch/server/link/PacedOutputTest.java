@@ -9,10 +9,13 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Response;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -79,5 +82,39 @@ class PacedOutputTest {
             turns.remove().run();
         }
         assertThat(outbox.backlogBytes()).isZero();
+    }
+
+    @Test
+    void sharesDataOf16KilobytesEvenInAShortResponse() {
+        reply(16 * 1024);
+        assertThat(scratch.length()).isLessThan(200);
+    }
+
+    @Test
+    void encodesALongResponseWithoutGrowingTheScratchBuffer() {
+        Reply reply = new Reply(1, 2, 0, new Response.Ephemerals(Collections.nCopies(100_000, "/some/path")));
+        reply.encodeFramed(expected);
+        scratch.resetToShare();
+        reply.encodeFramed(scratch);
+        JuteWriter joined = new JuteWriter();
+        scratch.pieces().forEach(joined::writeRaw);
+
+        assertThat(scratch.array().length).isLessThanOrEqualTo(64 * 1024);
+        assertThat(joined.toBytes()).isEqualTo(expected.toBytes());
+    }
+
+    @Test
+    void passesABlockedChannelOnlyAFewRecords() {
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void flush(ChannelHandlerContext context) {
+                // The socket accepts nothing.
+            }
+        });
+        for (int i = 0; i < 100; i++) {
+            reply(10_000);
+            outbox.flush();
+        }
+        assertThat(new ChannelConduit(channel).waitingBytes()).isLessThan(40_000);
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class EffectHandler implements Effect.Handler {
     private static final int SCRATCH_BYTES = 64 * 1024;
     /** The scratch buffer is discarded if a large response has grown it beyond this size. */
-    private static final int MAX_SCRATCH_BYTES = 1 << 20;
+    private static final int MAX_SCRATCH_BYTES = 256 * 1024;
 
     private final LinkTable links;
     private final EventQueue events;
@@ -127,7 +127,9 @@ final class EffectHandler implements Effect.Handler {
     @Override
     public void on(Effect.CloseLink effect) {
         Link link = links.get(effect.link());
-        if (link != null) {
+        if (effect.discardsOutput() && link instanceof ClientLink client) {
+            client.abort();
+        } else if (link != null) {
             link.close(effect.reason());
         }
     }
