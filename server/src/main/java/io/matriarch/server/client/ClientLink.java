@@ -46,12 +46,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** The time that a client may take to close the connection after the server has sent everything and shut down its output. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The time that a client may hold memory without progress while other clients wait for it. */
-    private static final long HOLD_MILLIS = 2000;
-
-    /** An empty buffer that all idle connections share. Never appended to. */
-    private static final ReceiveBuffer NOTHING = new ReceiveBuffer();
-
     private enum Phase {
         /** The first bytes may still turn out to be a four-letter word. */
         FIRST_BYTES,
@@ -62,17 +56,11 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private final ClientPort port;
     final Conduit conduit;
     private final Outbox outbox;
-    private ReceiveBuffer received = NOTHING;
     /** Released some time after the last request has completed. */
     private @Nullable RequestTimes times;
 
     /** Released some time after the last request has completed. */
-    private RequestMemory.@Nullable Account memory;
-
-    /** Whether the memory for the next frame is granted. */
-    private boolean isAdmitted;
-
-    private long admittedNanos;
+    private @Nullable RequestReader reader;
 
     private Phase phase = Phase.FIRST_BYTES;
     private @Nullable LinkId id;
@@ -99,8 +87,11 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Whether this connection counts toward maxClientCnxns for its address. */
     boolean isCounted;
 
-    /** Whether this connection may use TLS, which takes more memory. */
+    /** Whether this connection uses TLS, or may still start to. */
     boolean isSecure;
+
+    /** The fixed heap use for which {@link ConnectedClients} counts this connection. */
+    int heapBytes;
 
     /** Set by {@link LoadProfiler} while it measures. */
     @Nullable
@@ -129,7 +120,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (load != null) {
             load.answered(0, scratch.length());
         }
-        answered(scratch, false);
+        answered(scratch, false, false);
     }
 
     /** Sends a response or a watch event. */
@@ -151,7 +142,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                     || (reply.err() != ErrorCode.OK && reply.body() instanceof Response.SaslToken)) {
                 port.metrics().security.authenticationFailed();
             }
-            answered(scratch, reply.err() != ErrorCode.OK);
+            answered(scratch, reply.err() != ErrorCode.OK, reply.xid() == Reply.XID_PING);
         }
         // The writer must not retain shared buffers.
         scratch.reset();
@@ -183,7 +174,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Resumes reading from the socket. */
     public void resume() {
         isPausedByCore = false;
-        admittedNanos = System.nanoTime();
         adjustReading();
     }
 
@@ -214,11 +204,11 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    private void answered(JuteWriter answer, boolean isError) {
+    private void answered(JuteWriter answer, boolean isError, boolean isPing) {
         times().answered(port.events().steppedNanos(), isError, answer.totalLength());
         unanswered--;
-        if (memory != null) {
-            memory.answered();
+        if (reader != null) {
+            reader.account.answered(isPing);
         }
         closeIfDone();
     }
@@ -241,9 +231,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         // This runs every second, so it also frees buffers: with many clients, most are idle and should use little
         // memory.
         outbox.trim();
-        received = received.length() == 0 ? NOTHING : received;
-        if (memory != null && memory.heldBytes() == 0 && !memory.isWaiting()) {
-            memory = null;
+        if (reader != null) {
+            reader.account.decay();
+            reader = reader.isIdle() ? null : reader;
         }
         if (times != null && times.isIdle()) {
             times = null;
@@ -262,16 +252,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             }
         } else if (isStalled) {
             closeForLimit(warnNotReading(stalledMillis, ""));
-        } else if (memory != null
-                && memory.heldBytes() > 0
-                && port.requestMemory().hasWaiting()) {
-            if (isAdmitted
-                    && !isPausedByCore
-                    && nowNanos - admittedNanos > TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS)) {
-                evict("its request is incomplete after " + HOLD_MILLIS + " ms, and other clients wait for memory");
-            } else if (stalledMillis > HOLD_MILLIS) {
-                evict("it does not read its responses, and other clients wait for memory");
-            }
         }
     }
 
@@ -291,40 +271,14 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private boolean isWaitingForMemory() {
-        return memory != null && memory.isWaiting();
-    }
-
-    /** Whether there is memory for the next frame. If not, the connection waits for {@link #granted} or is closed. */
-    private boolean admit(int frameBytes, long nowNanos) {
-        if (isAdmitted || isWaitingForMemory()) {
-            return isAdmitted;
-        }
-        memory = memory == null ? port.requestMemory().open(this::granted) : memory;
-        switch (memory.admit(frameBytes, received.length())) {
-            case GRANTED -> {
-                isAdmitted = true;
-                admittedNanos = nowNanos;
-            }
-            case WAIT -> adjustReading();
-            case REJECTED ->
-                evict("too many requests wait for the " + (port.requestMemory().limitBytes() >> 10)
-                        + " KB of memory that the heap allows them; raise -Xmx");
-        }
-        return isAdmitted;
-    }
-
-    private void granted() {
-        isAdmitted = true;
-        admittedNanos = System.nanoTime();
-        decode();
-        adjustReading();
-        closeIfDone();
+        return reader != null && reader.account.isWaiting();
     }
 
     private void releaseMemory() {
-        received = NOTHING;
-        if (memory != null) {
-            memory.close();
+        RequestReader released = reader;
+        reader = null;
+        if (released != null) {
+            released.close();
         }
     }
 
@@ -364,34 +318,43 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     public void take(ByteBuffer bytes) {
         if (phase != Phase.CLOSING) {
             port.metrics().receivedBytes.add(bytes.remaining());
-            received = received == NOTHING ? new ReceiveBuffer() : received;
-            received.append(bytes);
-            decode();
-            if (!isAdmitted && received != NOTHING) {
-                received.compact(port.spareBytes());
-            }
+            reader =
+                    reader == null ? new RequestReader(new Input(), port.requestMemory(), port.slowRequests()) : reader;
+            reader.take(bytes);
         }
     }
 
-    private void decode() {
-        if (phase == Phase.FIRST_BYTES && received.length() >= 4) {
-            decodeFirst(received.peekInt());
+    @Override
+    public int readLimitBytes() {
+        if (phase == Phase.CLOSING) {
+            return Integer.MAX_VALUE;
         }
-        long nowNanos = System.nanoTime();
-        while (phase == Phase.FRAMES && received.length() >= 4) {
-            int length = received.peekInt();
-            if (length < 0 || length > port.maxFrameBytes()) {
+        return reader == null ? port.requestMemory().readLimitBytes() : reader.readLimitBytes();
+    }
+
+    /** This connection as its reader sees it. */
+    private final class Input implements RequestReader.Connection {
+        @Override
+        public boolean startsFrame(ReceiveBuffer input) {
+            int length = input.peekInt();
+            if (phase == Phase.FIRST_BYTES) {
+                decodeFirst(length, input.view());
+            }
+            if (phase == Phase.FRAMES && (length < 0 || length > port.maxFrameBytes())) {
                 fail(warnInvalidLength(length));
-                return;
             }
-            if (!admit(length, nowNanos) || received.length() < 4 + length) {
-                return;
-            }
-            isAdmitted = false;
-            received.skip(4);
+            return phase == Phase.FRAMES;
+        }
+
+        @Override
+        public boolean hasHandshake() {
+            return framesReceived > 0;
+        }
+
+        @Override
+        public void received(Bytes frame, long nowNanos) {
             framesReceived++;
             unanswered++;
-            Bytes frame = received.take(length);
             if (framesReceived == 1 && !port.admits(nowNanos, frame, ip)) {
                 fail("throttled: too many session requests");
                 return;
@@ -402,18 +365,56 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             }
             port.received(requiredId(), frame);
         }
+
+        @Override
+        public void waitingChanged() {
+            adjustReading();
+            closeIfDone();
+        }
+
+        @Override
+        public void keepAlive() {
+            port.events().add(new Event.ClientDelayed(requiredId()));
+        }
+
+        @Override
+        public boolean isOutputBlocked() {
+            return conduit.waitingBytes() > 0;
+        }
+
+        @Override
+        public boolean isPaused() {
+            return isPausedByCore;
+        }
+
+        @Override
+        public int timeoutMillis() {
+            return timeoutMillis;
+        }
+
+        @Override
+        public void evict(String reason) {
+            ClientLink.this.evict(reason);
+        }
     }
 
-    private void decodeFirst(int first) {
+    private void decodeFirst(int first, Bytes received) {
         String word = FirstBytes.word(first);
         if (word != null) {
-            phase = port.tryHandleWord(word, received.view(), isInputEnded, this) ? Phase.CLOSING : phase;
+            if (port.tryHandleWord(word, received, isInputEnded, this)) {
+                phase = Phase.CLOSING;
+                releaseMemory();
+            }
             return;
         }
         String protocol = FirstBytes.foreignProtocol(first);
         if (protocol != null) {
             port.warnOfForeignProtocol(ip, protocol);
             fail("does not use the ZooKeeper protocol");
+            return;
+        }
+        if (!port.admitSession(this)) {
+            fail("a connection limit is reached");
             return;
         }
         phase = Phase.FRAMES;
@@ -434,7 +435,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     public void inputEnded() {
         isInputEnded = true;
         port.uncount(this);
-        decode();
+        if (reader != null) {
+            reader.resume();
+        }
         if (phase == Phase.FRAMES) {
             closeIfDone();
         } else if (phase != Phase.CLOSING || isOutputEnded) {

@@ -32,6 +32,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -54,8 +55,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ClientPort {
     private static final int STALL_SCAN_MILLIS = 1000;
-    private static final int MEMORY_SCAN_MILLIS = 50;
     private static final int MIN_SPARE_BYTES = 128;
+
+    /** One TLS record. Everything that is read is also decrypted, even if the connection must then wait for memory. */
+    private static final int MAX_TLS_READ_BYTES = 16 * 1024;
 
     private final EventQueue events;
     private final LinkTable links;
@@ -77,6 +80,7 @@ public final class ClientPort {
     private final ClientProofs proofs;
     private final HandshakeThrottle throttle;
     private final RequestMemory requestMemory;
+    private final SlowRequests slowRequests;
     private final LoadProfiler profiler;
     private final Executor nextTurn;
     private final EventLoop loop;
@@ -144,8 +148,9 @@ public final class ClientPort {
         this.answers = answers;
         this.loop = transport.loop();
         this.ledger = new HeapLedger(config.memory(), () -> 0);
-        this.connections = new ConnectedClients(config);
-        this.requestMemory = new RequestMemory(config.memory().requestBytes());
+        this.connections = new ConnectedClients(config, this::ledger);
+        this.requestMemory = new RequestMemory(this::ledger);
+        this.slowRequests = new SlowRequests(requestMemory, this::scheduleMemoryScan);
         this.words = new FourLetterWordHandler(config, answers, transport.loop());
         this.profiler = new LoadProfiler(connections, answers::inspection, transport.loop());
         this.warnings = new ClientWarnings(events);
@@ -194,7 +199,8 @@ public final class ClientPort {
     private static ClientTlsSettings withHandshakeLimit(ClientTlsSettings settings, ServerConfig config) {
         return settings.handshakes() > 0
                 ? settings
-                : settings.withHandshakes(config.memory().maxTlsHandshakes());
+                : settings.withHandshakes(
+                        ClientTls.maxHandshakes(config.memory().heapBytes()));
     }
 
     /** Listens on the configured addresses. The future completes when they are bound, or fails with the reason. */
@@ -233,9 +239,11 @@ public final class ClientPort {
         ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
         if (tls != null && (isSecure || isUnified)) {
             link.isSecure = true;
+            channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, MAX_TLS_READ_BYTES));
             tls.accepted(channel, !isSecure, new Gate.Passage() {
                 @Override
                 public void ready() {
+                    connections.negotiated(link, ClientTls.isSpokenOn(channel));
                     countIfClear(channel);
                 }
 
@@ -276,13 +284,30 @@ public final class ClientPort {
     boolean admit(ClientLink link) {
         String refusal = connections.refusal(link.ip);
         if (refusal != null) {
-            metrics.refusals.increment();
-            warn(ClientWarnings.Kind.REFUSED, "refused a connection from " + link.ip + ": " + refusal);
+            reportRefusal(link, refusal);
             return false;
         }
-        connections.add(link);
+        ClientLink displaced = connections.add(link);
         profiler.opened(link);
+        if (displaced != null) {
+            reportRefusal(displaced, connections.memoryRefusal());
+            displaced.abort();
+        }
         return true;
+    }
+
+    /** Returns whether a connection that does not send a four-letter word may stay. */
+    boolean admitSession(ClientLink link) {
+        boolean isAdmitted = connections.admitSession(link);
+        if (!isAdmitted) {
+            reportRefusal(link, connections.memoryRefusal());
+        }
+        return isAdmitted;
+    }
+
+    private void reportRefusal(ClientLink link, String reason) {
+        metrics.refusals.increment();
+        warn(ClientWarnings.Kind.REFUSED, "refused a connection from " + link.ip + ": " + reason);
     }
 
     /** Returns whether the connection throttle admits this handshake. */
@@ -328,16 +353,21 @@ public final class ClientPort {
     void scheduleMemoryScan() {
         if (!isMemoryScanDue) {
             isMemoryScanDue = true;
-            loop.schedule(this::scanMemory, MEMORY_SCAN_MILLIS, TimeUnit.MILLISECONDS);
+            loop.schedule(this::scanMemory, SlowRequests.SCAN_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private void scanMemory() {
         isMemoryScanDue = false;
+        slowRequests.scan();
         closingOutput.enforce(System.nanoTime());
         if (!closingOutput.isEmpty()) {
             scheduleMemoryScan();
         }
+    }
+
+    SlowRequests slowRequests() {
+        return slowRequests;
     }
 
     ClosingOutput closingOutput() {
@@ -348,9 +378,9 @@ public final class ClientPort {
         return requestMemory;
     }
 
-    /** The unused space that each buffer of a connection may keep for reuse: less as more clients connect. */
+    /** The unused space that the output buffer of a connection may keep for reuse: less as more clients connect. */
     int spareBytes() {
-        long shareBytes = requestMemory.limitBytes() / Math.max(1, connections.size());
+        long shareBytes = requestMemory.partBytes() / Math.max(1, connections.size());
         return (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_SPARE_BYTES, shareBytes));
     }
 

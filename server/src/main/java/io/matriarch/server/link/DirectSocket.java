@@ -95,7 +95,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
     }
 
     private void read() {
-        scratch.clear();
+        scratch.clear().limit(Math.min(scratch.capacity(), link().readLimitBytes()));
         int count;
         try {
             count = socket.read(scratch);

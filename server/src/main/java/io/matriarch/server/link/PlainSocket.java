@@ -31,6 +31,11 @@ public final class PlainSocket extends NioSocketChannel {
     public interface Taker {
         /** Must consume all of {@code bytes} before it returns, because the buffer is reused. */
         void take(ByteBuffer bytes);
+
+        /** Returns the most that the next read should deliver, which must be positive. */
+        default int readLimitBytes() {
+            return Integer.MAX_VALUE;
+        }
     }
 
     /** Allocates the buffer that all sockets of one event loop share. */
@@ -113,7 +118,7 @@ public final class PlainSocket extends NioSocketChannel {
         if (!config().isAutoRead()) {
             return false;
         }
-        scratch.clear();
+        scratch.clear().limit(Math.min(scratch.capacity(), to.readLimitBytes()));
         try {
             if (javaChannel().read(scratch) < 0) {
                 return false;

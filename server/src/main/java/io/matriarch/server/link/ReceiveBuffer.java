@@ -45,6 +45,11 @@ public final class ReceiveBuffer {
         return end - start;
     }
 
+    /** Returns the size of the array, including unused space. */
+    public int capacity() {
+        return array.length;
+    }
+
     /** Returns a view of the unconsumed bytes, which is valid until the next append. */
     public Bytes view() {
         return Bytes.wrap(array, start, end - start);

@@ -67,6 +67,11 @@ public final class ClientTls {
         steps.allowCoreThreadTimeOut(true);
     }
 
+    /** Returns the number of concurrent handshakes whose input always fits into {@code directBytes} of direct memory. */
+    public static int maxHandshakes(long directBytes) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(1, directBytes / HandshakeInputLimiter.ENOUGH_BYTES));
+    }
+
     /** Stops the background threads. */
     public void close() {
         handshakes.close();

@@ -11,7 +11,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
  */
 final class HandshakeInputLimiter extends ChannelDuplexHandler {
     /** Larger than the longest certificate chain that the JDK accepts. */
-    private static final int ENOUGH_BYTES = 512 * 1024;
+    static final int ENOUGH_BYTES = 512 * 1024;
 
     private final Runnable onEnd;
     private long receivedBytes;

@@ -28,6 +28,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -378,26 +379,17 @@ class ClientPortTest {
     }
 
     @Test
-    void aLargeRequestWaitsForMemoryUntilAnIncompleteOneIsEvicted() throws Exception {
+    void aStalledLargeRequestDoesNotDelayASmallerOne() throws Exception {
         open(builder -> builder.memory(MemoryBudget.of(32 * 20_000, 0)));
         try (Caller stalled = new Caller(port);
-                Caller large = new Caller(port);
-                Caller small = new Caller(port)) {
-            stalled.out.writeInt(1_000_000);
-            LinkId stalledLink = events.next(Event.ClientLinkUp.class).link();
-            large.out.writeInt(30_000);
-            large.out.write(new byte[30_000]);
-            LinkId largeLink = events.next(Event.ClientLinkUp.class).link();
-            begin(small, 10_000);
+                Caller other = new Caller(port)) {
+            stalled.out.write(ByteBuffer.allocate(100).putInt(1_000_000).array());
+            events.next(Event.ClientLinkUp.class);
+            other.out.writeInt(100_000);
+            other.out.write(new byte[100_000]);
+            events.next(Event.ClientLinkUp.class);
 
-            transport.loop().execute(() -> clients.closeStalled(System.nanoTime() + 3_000_000_000L));
-
-            events.next(Event.ClientEvicted.class);
-            assertThat(events.next(Event.LinkDown.class).link()).isEqualTo(stalledLink);
-            Event.ClientFrame frame = events.next(Event.ClientFrame.class);
-            assertThat(frame.link()).isEqualTo(largeLink);
-            assertThat(frame.frame().length()).isEqualTo(30_000);
-            assertThat(events.nextTrace().sentence()).contains("incomplete", "memory");
+            assertThat(events.next(Event.ClientFrame.class).frame().length()).isEqualTo(100_000);
         }
     }
 
@@ -412,7 +404,11 @@ class ClientPortTest {
             caller.socket.shutdownOutput();
 
             for (int i = 0; i < 200; i++) {
-                events.next(Event.ClientFrame.class);
+                Event next = events.next(Event.class);
+                while (next instanceof Event.ClientDelayed) {
+                    next = events.next(Event.class);
+                }
+                assertThat(next).isInstanceOf(Event.ClientFrame.class);
                 onLoop(link, client -> client.send(Reply.failed(0, 0, 0), new JuteWriter()));
             }
 
@@ -426,8 +422,10 @@ class ClientPortTest {
         try (Caller first = new Caller(port)) {
             begin(first, 10_000);
             try (Caller second = new Caller(port)) {
+                second.out.write(new byte[4]);
                 assertThat(second.readAll()).isEmpty();
                 assertThat(events.nextTrace().sentence()).contains("-Xmx");
+                assertThat(ask("ruok")).isEqualTo("imok");
             }
         }
     }

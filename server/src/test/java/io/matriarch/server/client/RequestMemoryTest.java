@@ -2,72 +2,203 @@ package io.matriarch.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.client.RequestMemory.Account;
-import io.matriarch.server.client.RequestMemory.Admission;
+import io.matriarch.core.database.HeapLedger;
+import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.server.link.ReceiveBuffer;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.OpCode;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** Simulated clients against the request memory of a 128 MB heap. One round is one scan. */
 class RequestMemoryTest {
-    private static final int LIMIT = 100_000;
+    private static final int SECOND = 1000 / SlowRequests.SCAN_MILLIS;
 
-    private final RequestMemory memory = new RequestMemory(LIMIT);
-    private final List<String> granted = new ArrayList<>();
+    private long treeBytes = 96L << 20;
+    private final HeapLedger ledger = new HeapLedger(MemoryBudget.of(128 << 20, 0), () -> treeBytes);
+    private final RequestMemory memory = new RequestMemory(() -> ledger);
+    private final SlowRequests slow = new SlowRequests(memory, () -> {});
+    private final List<Client> clients = new ArrayList<>();
 
-    private Account account(String name) {
-        return memory.open(() -> granted.add(name));
-    }
+    private final class Client implements RequestReader.Connection {
+        final RequestReader reader = new RequestReader(this, memory, slow);
+        final byte[] request;
+        long unsentBytes;
+        int position;
+        int bytesPerRound = Integer.MAX_VALUE;
+        int unanswered;
+        int answered;
+        int keepAlives;
+        boolean isBlocked;
+        boolean isEncrypted;
+        String eviction = "";
 
-    @Test
-    void grantsARequestLargerThanTheBudgetAndThenOneWaitingConnectionAfterAnother() {
-        Account first = account("first");
-        Account second = account("second");
-        assertThat(first.admit(10 * LIMIT, 4)).isEqualTo(Admission.GRANTED);
-        assertThat(second.admit(LIMIT, 4)).isEqualTo(Admission.WAIT);
-        assertThat(account("third").admit(LIMIT, 4)).isEqualTo(Admission.WAIT);
-
-        first.answered();
-        assertThat(granted).containsExactly("second");
-        second.close();
-        assertThat(granted).containsExactly("second", "third");
-    }
-
-    @Test
-    void onlyTheFirstSmallRequestOfAConnectionPassesAFullBudget() {
-        account("large").admit(LIMIT, 4);
-        Account quiet = account("quiet");
-
-        assertThat(quiet.admit(1000, 1004)).isEqualTo(Admission.GRANTED);
-        assertThat(quiet.admit(1000, 1004)).isEqualTo(Admission.WAIT);
-    }
-
-    @Test
-    void tinyRequestsCountAndAllMemoryIsReturned() {
-        Account account = account("pipelining");
-        int admitted = 0;
-        while (admitted < LIMIT && account.admit(admitted % 2 == 0 ? 8 : 300, 12) == Admission.GRANTED) {
-            admitted++;
-        }
-        assertThat(admitted).isLessThan(LIMIT / 100);
-
-        for (int i = 0; i <= admitted; i++) {
-            account.answered();
+        Client(byte[] request, int count) {
+            this.request = request;
+            this.unsentBytes = (long) request.length * count;
         }
 
-        assertThat(granted).containsExactly("pipelining");
-        assertThat(account.heldBytes()).isZero();
+        void run() {
+            long left = eviction.isEmpty() ? Math.min(unsentBytes, bytesPerRound) : 0;
+            while (left > 0 && !reader.account.isWaiting()) {
+                int limit = isEncrypted ? 16 * 1024 : reader.readLimitBytes();
+                int count = (int) Math.min(left, Math.min(request.length - position, limit));
+                reader.take(ByteBuffer.wrap(request, position, count));
+                position = (position + count) % request.length;
+                left -= count;
+                unsentBytes -= count;
+            }
+            while (!isBlocked && unanswered > 0) {
+                unanswered--;
+                answered++;
+                reader.account.answered(false);
+            }
+        }
+
+        @Override
+        public boolean startsFrame(ReceiveBuffer input) {
+            return true;
+        }
+
+        @Override
+        public boolean hasHandshake() {
+            return true;
+        }
+
+        @Override
+        public void received(Bytes frame, long nowNanos) {
+            assertThat(frame).isEqualTo(Bytes.wrap(request, 4, request.length - 4));
+            unanswered++;
+        }
+
+        @Override
+        public void waitingChanged() {}
+
+        @Override
+        public void keepAlive() {
+            keepAlives++;
+        }
+
+        @Override
+        public boolean isOutputBlocked() {
+            return isBlocked;
+        }
+
+        @Override
+        public boolean isPaused() {
+            return false;
+        }
+
+        @Override
+        public int timeoutMillis() {
+            return 30_000;
+        }
+
+        @Override
+        public void evict(String reason) {
+            eviction = reason;
+            reader.close();
+        }
+    }
+
+    private List<Client> connect(int count, int frameBytes, int opcode, int requests) {
+        byte[] request = new byte[4 + frameBytes];
+        new Random(frameBytes).nextBytes(request);
+        ByteBuffer.wrap(request).putInt(frameBytes).putInt(1).putInt(opcode);
+        List<Client> added = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            added.add(new Client(request, requests));
+        }
+        clients.addAll(added);
+        return added;
+    }
+
+    private void run(int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            clients.forEach(Client::run);
+            slow.scan();
+        }
+    }
+
+    private long heldBytes() {
+        return clients.stream()
+                .mapToLong(client -> client.reader.account.heldBytes())
+                .sum();
+    }
+
+    private void assertOthersAreServedWithinTwoSeconds() {
+        for (int frameBytes : new int[] {20, 1000, 100_000}) {
+            Client quiet = connect(1, frameBytes, OpCode.SET_DATA, 1).get(0);
+            run(2 * SECOND);
+            assertThat(quiet.answered).as("a request of %d bytes", frameBytes).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 100_000, 1_000_000})
+    void stalledSendersDoNotDelayOthersWhileOutputIsFull(int frameBytes) {
+        ledger.setOpenOutputBytes(ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        connect(1000, frameBytes, OpCode.SET_DATA, 1).forEach(client -> client.unsentBytes -= 10);
+        run(1);
+        assertThat(heldBytes()).isLessThan(memory.limitBytes());
+        assertOthersAreServedWithinTwoSeconds();
+        assertThat(clients).anyMatch(client -> client.eviction.contains("incomplete"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 1000, 100_000, 1_000_000})
+    void pipelinesOfBlockedReadersWaitWithoutDelayingOthers(int frameBytes) {
+        List<Client> readers = connect(1000, frameBytes, OpCode.SET_DATA, 10_000);
+        readers.forEach(client -> client.isBlocked = true);
+        assertOthersAreServedWithinTwoSeconds();
+        assertThat(heldBytes()).isLessThan(memory.limitBytes());
+        assertThat(readers).allMatch(client -> client.eviction.isEmpty() && client.keepAlives > 1);
     }
 
     @Test
-    void boundsTheBuffersOfWaitingConnections() {
-        account("large").admit(LIMIT, 4);
-        Account waiting = account("waiting");
-        waiting.admit(10 * LIMIT, 4 * LIMIT);
-        assertThat(account("late").admit(LIMIT, 4)).isEqualTo(Admission.REJECTED);
+    void slowSendersBorrowUnusedMemoryUntilOutputNeedsIt() {
+        treeBytes = 0;
+        connect(35, 1_000_000, OpCode.SET_DATA, 1).forEach(client -> client.bytesPerRound = 10);
+        run(10 * SECOND);
+        assertThat(clients).allMatch(client -> client.eviction.isEmpty() && !client.reader.account.isWaiting());
 
-        waiting.close();
+        ledger.setOpenOutputBytes(ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        run(1);
+        assertThat(heldBytes()).isLessThan(memory.limitBytes());
+    }
 
-        assertThat(account("later").admit(LIMIT, 4)).isEqualTo(Admission.WAIT);
-        assertThat(granted).isEmpty();
+    @Test
+    void aPingResponseThatOvertakesFreesOnlyThePing() {
+        RequestMemory.Account account = connect(1, 8, OpCode.PING, 0).get(0).reader.account;
+        assertThat(account.admit(new RequestSize(100_000, OpCode.MULTI))).isTrue();
+        assertThat(account.admit(new RequestSize(8, OpCode.PING))).isTrue();
+        account.answered(true);
+        assertThat(account.heldBytes()).isGreaterThan(1_000_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void healthySendersOfAnyKindAreServedAndReturnAllMemory(int seed) {
+        Random random = new Random(seed);
+        int[] opcodes = {OpCode.SET_DATA, OpCode.MULTI, OpCode.MULTI_READ, OpCode.SET_WATCHES, OpCode.PING};
+        long parkingBytes = memory.parkingBytes();
+        int readLimitBytes = memory.readLimitBytes();
+        for (int i = 0; i < 200; i++) {
+            int frameBytes = 8 + random.nextInt(1 << random.nextInt(21));
+            Client client = connect(1, frameBytes, opcodes[random.nextInt(opcodes.length)], 5)
+                    .get(0);
+            client.bytesPerRound = frameBytes / 4 + random.nextInt(2 * frameBytes);
+            client.isEncrypted = random.nextBoolean();
+        }
+        run(60 * SECOND);
+
+        assertThat(clients).allMatch(client -> client.answered == 5 && client.reader.isIdle());
+        assertThat(memory.parkingBytes()).isEqualTo(parkingBytes);
+        assertThat(memory.readLimitBytes()).isEqualTo(readLimitBytes);
     }
 }

@@ -1,0 +1,155 @@
+package io.matriarch.server.client;
+
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+
+/**
+ * Takes request memory back from clients that send or read slowly, and keeps the sessions of waiting clients alive. A slow request is
+ * parked while there is room. Only without room is its connection closed. Time is counted in scans, so that a pause of the server does not
+ * count against a client. Core thread only.
+ */
+final class SlowRequests {
+    static final int SCAN_MILLIS = 50;
+
+    /** A request counts as stalled after this time below the rate that would complete it within the session timeout. */
+    private static final int STALL_MILLIS = 1000;
+
+    /** The time that a client may occupy a lane for which others wait. */
+    private static final int LANE_MILLIS = 500;
+
+    private static final int LARGE_LANE_MILLIS = 5000;
+
+    private final RequestMemory memory;
+    private final Runnable scheduleScan;
+    private final Map<RequestReader, Progress> watched = new LinkedHashMap<>();
+
+    /** The observations of one connection since its last complete frame. */
+    private static final class Progress {
+        final RequestReader reader;
+        long frames;
+        long markBytes;
+        int slowMillis;
+        int stalledMillis;
+
+        /** The time until the next keep-alive. */
+        int aliveMillis;
+
+        Progress(RequestReader reader) {
+            this.reader = reader;
+        }
+
+        /** Whether the memory that the connection holds is for a request that it has not finished sending. */
+        boolean isSending() {
+            return reader.incomplete() != null && (reader.account.hasSingleRequest() || !reader.account.isInLane());
+        }
+
+        void update() {
+            RequestSize incomplete = isSending() ? reader.incomplete() : null;
+            boolean isSlow = incomplete != null && !reader.connection.isPaused();
+            if (isSlow ? frames != reader.deliveredFrames() : !reader.isOutputBlocked()) {
+                frames = reader.deliveredFrames();
+                slowMillis = 0;
+                stalledMillis = 0;
+                return;
+            }
+            slowMillis += SCAN_MILLIS;
+            stalledMillis += SCAN_MILLIS;
+            if (incomplete != null
+                    && (reader.receivedBytes() - markBytes) * reader.connection.timeoutMillis() / STALL_MILLIS
+                            >= incomplete.frameBytes()) {
+                markBytes = reader.receivedBytes();
+                stalledMillis = 0;
+            }
+        }
+
+        void keepAlive() {
+            aliveMillis = Math.max(0, aliveMillis - SCAN_MILLIS);
+            if (aliveMillis == 0 && reader.account.isWaiting()) {
+                aliveMillis = reader.connection.timeoutMillis() / 8;
+                reader.connection.keepAlive();
+            }
+        }
+
+        void park() {
+            RequestSize incomplete = reader.incomplete();
+            if (incomplete != null && isSending()) {
+                reader.account.parkIncomplete(incomplete);
+            } else {
+                reader.account.parkOldest();
+            }
+        }
+
+        boolean isOverdue() {
+            RequestSize incomplete = reader.incomplete();
+            boolean isLarge =
+                    incomplete != null && isSending() && incomplete.frameBytes() > RequestMemory.MEDIUM_FRAME_BYTES;
+            return stalledMillis >= STALL_MILLIS || slowMillis >= (isLarge ? LARGE_LANE_MILLIS : LANE_MILLIS);
+        }
+    }
+
+    /** {@code scheduleScan} requests one call of {@link #scan} after {@link #SCAN_MILLIS}. */
+    SlowRequests(RequestMemory memory, Runnable scheduleScan) {
+        this.memory = memory;
+        this.scheduleScan = scheduleScan;
+    }
+
+    void watch(RequestReader reader) {
+        watched.computeIfAbsent(reader, Progress::new);
+        scheduleScan.run();
+    }
+
+    void scan() {
+        watched.keySet().removeIf(reader -> !reader.needsScans());
+        List<Progress> all = List.copyOf(watched.values());
+        Queue<Progress> stalledParked = new ArrayDeque<>();
+        boolean hasWaiting = false;
+        for (Progress each : all) {
+            each.update();
+            each.keepAlive();
+            hasWaiting |= each.reader.account.isWaiting();
+            if (each.reader.account.isParked() && each.stalledMillis >= STALL_MILLIS) {
+                stalledParked.add(each);
+            }
+        }
+        while (memory.parkingBytes() < 0 && !stalledParked.isEmpty()) {
+            evict(stalledParked.remove());
+        }
+        for (Progress each : all) {
+            if (hasWaiting && each.slowMillis > 0) {
+                reclaim(each, stalledParked);
+            }
+            if (each.reader.account.isParked() && each.isOverdue() && memory.parkingBytes() < 0) {
+                evict(each);
+            }
+        }
+        memory.wake();
+        all.forEach(each -> each.reader.account.retry());
+        if (!all.isEmpty()) {
+            scheduleScan.run();
+        }
+    }
+
+    private void reclaim(Progress slow, Queue<Progress> stalledParked) {
+        slow.park();
+        while (slow.reader.account.delaysOthers() && !stalledParked.isEmpty()) {
+            evict(stalledParked.remove());
+            slow.park();
+        }
+        if (slow.reader.account.delaysOthers() && slow.isOverdue()) {
+            evict(slow);
+        }
+    }
+
+    private void evict(Progress slow) {
+        if (slow.reader.needsScans()) {
+            String problem = slow.isSending() ? "its request has been incomplete" : "it has not read its responses";
+            slow.reader.connection.evict(problem + " for " + slow.slowMillis + " ms, and other clients need the "
+                    + (slow.reader.account.heldBytes() >> 10)
+                    + " KB of memory that it holds; the limit for requests is "
+                    + (memory.limitBytes() >> 10) + " KB");
+        }
+    }
+}
