@@ -19,7 +19,7 @@ final class ExtendedZooKeeperMain extends ZooKeeperMain {
         }
         String name = ZkCliExtensions.commandName(typed).orElse(typed);
         List<String> words = new ArrayList<>(List.of(command.getArgArray()));
-        if (name.equals("export") || name.equals("import")) {
+        if (name.equals("export") || name.equals("import") || name.equals("du")) {
             exitCode = ZkCliExtensions.transfer(words, zk, host);
             return false;
         }

@@ -46,6 +46,7 @@ final class ZkCli {
 
     /** Replaces {@code ZooKeeperMain.run}, which Kafka's subclass also calls. */
     static void run(ZooKeeperMain shell) throws IOException, InterruptedException {
+        new DrainingDeleteAllCommand().addToMap(ZooKeeperMain.commandMapCli);
         if (shell.cl.getCommand() != null) {
             shell.processCmd(shell.cl);
         } else {

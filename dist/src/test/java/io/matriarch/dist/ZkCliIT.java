@@ -86,6 +86,17 @@ class ZkCliIT {
     }
 
     @Test
+    void deleteall_drainsAParentWhoseListExceedsJuteMaxbuffer() throws Exception {
+        try (TestEnsemble server = TestEnsemble.start(1)) {
+            String creates = ("create -s /q/" + "n".repeat(20_000) + "\n").repeat(60);
+            Answer answer = run(zkCli(), server, List.of(), "create /q\n" + creates + "du -n 1 /q\ndeleteall /q\n");
+            assertThat(answer.out()).contains("~61");
+            assertThat(answer.exit()).isZero();
+            assertThat(tree(server)).doesNotContainKey("/q");
+        }
+    }
+
+    @Test
     void optionOfMatriarchShell_selectsThatShell() throws Exception {
         try (TestEnsemble server = TestEnsemble.start(1)) {
             assertThat(run(zkCli(), server, List.of("-r", "--json", "create", "/a"), ""))

@@ -14,7 +14,6 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -81,12 +80,6 @@ public final class BatchClient extends ZooKeeperAdmin {
                 config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(limit));
             }
         }
-    }
-
-    /** Returns {@code path} and its descendants, level by level, from any server. */
-    public List<String> listSubtree(String path) throws KeeperException, InterruptedException {
-        Optional<List<String>> subtree = tryListSubtree(path);
-        return subtree.isPresent() ? subtree.get() : ZKUtil.listSubTreeBFS(this, path);
     }
 
     /** Returns {@code path} and its descendants, level by level, if one response holds all of them. */

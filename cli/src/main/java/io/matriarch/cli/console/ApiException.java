@@ -45,7 +45,9 @@ final class ApiException extends Exception {
                         400,
                         code,
                         "The servers rejected the request for " + where
-                                + " as invalid, or as too large for jute.maxbuffer.");
+                                + " as invalid, as too large for jute.maxbuffer, or because of a memory limit."
+                                + " The overview shows whether the tree is full. For a list of children that is too large,"
+                                + " use du or deleteall in matriarch shell.");
             case QUOTAEXCEEDED -> new ApiException(409, code, where + " would exceed its quota");
             case UNIMPLEMENTED -> new ApiException(501, code, "the server's version does not support this operation");
             case NOTREADONLY -> new ApiException(503, code, "the server is read-only because it has no quorum");

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.batch.BatchClient;
+import io.matriarch.cli.batch.ChildPage;
+import io.matriarch.cli.batch.SubtreeDeletion;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -26,13 +28,18 @@ import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Handles the API's write requests. Updates and deletes carry the expected version to prevent lost updates; -1 matches any version. */
 final class Writes {
+    private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
+
     /** This many operations fit into one transaction with the server's default limits. */
     private static final int MAX_MULTI_OPS = 1000;
 
-    private static final int MAX_DELETED = 100_000;
+    /** The most znodes that Keeper's removeRecursive deletes. */
+    private static final int MAX_ATOMIC_ZNODES = 12_000;
 
     private static final int MAX_ACL_ENTRIES = 10_000;
     /** An upper bound on what a delete adds to a multi request, apart from its path. */
@@ -108,17 +115,16 @@ final class Writes {
     private ObjectNode delete(BatchClient client, String path, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
         int version = version(request);
-        int deleted = 1;
+        ObjectNode result = mapper.createObjectNode().put("path", path);
         if ("true".equals(request.parameter("recursive"))) {
-            deleted = deleteAll(client, path, version, request);
-        } else {
-            client.delete(path, version);
+            return result.put("deleted", deleteAll(client, path, version, request));
         }
-        return mapper.createObjectNode().put("path", path).put("deleted", deleted);
+        client.delete(path, version);
+        return result.put("deleted", 1);
     }
 
-    /** Deletes a subtree. One that does not fit into a transaction is deleted in batches, with {@code path} itself last. */
-    private int deleteAll(BatchClient client, String path, int version, HttpRequest request)
+    /** Deletes a subtree. One that does not fit into a transaction is deleted znode by znode, with {@code path} itself last. */
+    private long deleteAll(BatchClient client, String path, int version, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
         Stat stat = client.exists(path, false);
         if (stat == null) {
@@ -129,29 +135,45 @@ final class Writes {
             throw ApiException.badRequest(path + " is reserved and cannot be deleted");
         }
         int count = client.getAllChildrenNumber(path);
-        if (count >= MAX_DELETED) {
-            throw ApiException.badRequest(path + " has more than " + MAX_DELETED + " znodes below it");
+        request.reserveMemory((long) Math.min(count, MAX_ATOMIC_ZNODES) * (ReadLimit.BYTES_PER_NAME + path.length()));
+        OptionalInt atomically =
+                count < MAX_ATOMIC_ZNODES ? client.tryDeleteSubtree(path, version) : OptionalInt.empty();
+        if (atomically.isEmpty() && count < MAX_MULTI_OPS) {
+            atomically = tryDeleteInOneMulti(client, path, version);
         }
-        request.reserveMemory((long) count * (ReadLimit.BYTES_PER_NAME + path.length()));
-        OptionalInt atomically = client.tryDeleteSubtree(path, version);
         if (atomically.isPresent()) {
             return atomically.getAsInt();
         }
-        List<String> all = client.listSubtree(path);
+        SubtreeDeletion deletion = new SubtreeDeletion(
+                client,
+                path,
+                version,
+                MAX_MULTI_OPS,
+                deleted -> {},
+                warning -> LOG.warn("Recursive delete: {}", warning));
+        deletion.run();
+        return deletion.deleted();
+    }
+
+    /** Returns empty if the subtree does not fit into one request, or has changed since it was listed. */
+    private OptionalInt tryDeleteInOneMulti(ZooKeeper client, String path, int version)
+            throws KeeperException, InterruptedException {
+        List<String> all =
+                ChildPage.smallSubtree(client, path, limit.maxBytes()).orElse(List.of());
         List<Op> ops = new ArrayList<>();
-        long batchBytes = 0;
+        long bytes = 0;
         for (int i = all.size() - 1; i >= 0; i--) {
-            int opBytes = DELETE_OVERHEAD_BYTES + all.get(i).getBytes(StandardCharsets.UTF_8).length;
-            if (ops.size() == MAX_MULTI_OPS || (!ops.isEmpty() && batchBytes + opBytes > limit.maxBytes())) {
-                client.multi(ops);
-                ops.clear();
-                batchBytes = 0;
-            }
+            bytes += DELETE_OVERHEAD_BYTES + all.get(i).getBytes(StandardCharsets.UTF_8).length;
             ops.add(Op.delete(all.get(i), i == 0 ? version : -1));
-            batchBytes += opBytes;
         }
-        client.multi(ops);
-        return all.size();
+        if (ops.isEmpty() || bytes > limit.maxBytes()) {
+            return OptionalInt.empty();
+        }
+        try {
+            return OptionalInt.of(client.multi(ops).size());
+        } catch (KeeperException.NoNodeException | KeeperException.NotEmptyException e) {
+            return OptionalInt.empty();
+        }
     }
 
     // --- multi ---

@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.cli.contact.LimitHints;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
@@ -10,6 +11,41 @@ final class ErrorMessages {
     static ShellException of(KeeperException e, String subject) {
         String path = Optional.ofNullable(e.getPath()).filter(p -> !p.isEmpty()).orElse(subject);
         return ShellException.failed(e.code().name(), text(e, path));
+    }
+
+    /** Like {@link #of}, but names the memory limit that can make {@code command} fail. Servers send no reason with an error. */
+    static ShellException ofCommand(String command, KeeperException e, String subject) {
+        ShellException plain = of(e, subject);
+        if (e.code() != KeeperException.Code.BADARGUMENTS || isReserved(subject)) {
+            return plain;
+        }
+        String hint =
+                switch (command) {
+                    case "create", "set", "setAcl", "setquota", "import" -> "; " + LimitHints.FULL_TREE;
+                    case "ls", "ls2", "export", "getEphemerals" -> "; " + LimitHints.LARGE_LISTING;
+                    default -> "";
+                };
+        return ShellException.failed(plain.kind(), plain.text() + hint);
+    }
+
+    /** Explains why {@code deleteall} stopped after {@code deleted} znodes. */
+    static ShellException ofDeletion(KeeperException e, String root, long deleted) {
+        String path = Optional.ofNullable(e.getPath()).orElse(root);
+        String text = text(e, path);
+        if (e.code() == KeeperException.Code.NOTEMPTY) {
+            text = "Node not empty: " + path + "; another client keeps creating znodes there, so stop that client";
+        } else if (e.code() == KeeperException.Code.BADARGUMENTS && !isReserved(path)) {
+            text += "; the list of children exceeds the server's memory limit: upgrade that server, or raise its -Xmx";
+        }
+        return ShellException.failed(
+                e.code().name(),
+                deleted == 0
+                        ? text
+                        : text + ". Znodes deleted so far: at least " + deleted + "; run deleteall again to continue");
+    }
+
+    private static boolean isReserved(String path) {
+        return path.matches("/zookeeper(/config|/quota)?");
     }
 
     private static String text(KeeperException e, String path) {

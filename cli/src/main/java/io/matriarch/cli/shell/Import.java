@@ -74,7 +74,7 @@ final class Import implements Verb {
             importer.apply();
             return;
         } catch (KeeperException e) {
-            failure = ErrorMessages.of(e, "");
+            failure = ErrorMessages.ofCommand("import", e, "");
         } catch (ShellException e) {
             failure = e;
         } catch (InterruptedException e) {

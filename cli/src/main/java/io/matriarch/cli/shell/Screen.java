@@ -3,9 +3,11 @@ package io.matriarch.cli.shell;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.cli.terminal.AnsiStyle;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -75,6 +77,11 @@ final class Screen {
             err.println(ink(AnsiStyle.FAINT, text));
             err.flush();
         }
+    }
+
+    /** Returns a progress line on standard error, which is silent in JSON mode. */
+    Progress progress() {
+        return new Progress(isJson() ? new PrintWriter(Writer.nullWriter()) : err, style == Style.COLOURED);
     }
 
     /** Prints a warning to standard error, also in JSON mode. */

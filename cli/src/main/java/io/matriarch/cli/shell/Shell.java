@@ -135,7 +135,7 @@ final class Shell {
         } catch (ParameterException e) {
             throw ShellException.usage(entry.name() + ": " + wrong(e) + "; usage: " + entry.synopsis());
         } catch (KeeperException e) {
-            throw ErrorMessages.of(e, verb.subject());
+            throw ErrorMessages.ofCommand(entry.name(), e, verb.subject());
         } catch (IllegalArgumentException e) {
             Matcher illegal = ILLEGAL_PATH.matcher(String.valueOf(e.getMessage()));
             if (!illegal.matches()) {

@@ -62,6 +62,11 @@ final class Verbs {
                 "Count all descendants.",
                 ReadCommands.CountBelow::new);
         add(
+                "du",
+                "du [-n COUNT] PATH",
+                "Show the largest subtrees; -n how many (default 10).",
+                SubtreeCommands.Usage::new);
+        add(
                 "getEphemerals",
                 "getEphemerals [PATH]",
                 "List this session's ephemeral znodes.",
@@ -81,7 +86,7 @@ final class Verbs {
                 "deleteall",
                 "deleteall [-b BATCH] PATH",
                 "Delete a znode and its descendants; -b batch size.",
-                WriteCommands.DeleteAll::new);
+                SubtreeCommands.DeleteAll::new);
         add("export", "export [-o] PATH FILE", "Save a subtree with its ACLs as JSON; -o overwrite FILE.", Export::new);
         add(
                 "import",

@@ -1,24 +1,18 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.batch.BatchClient;
 import io.matriarch.cli.option.TimeSpan;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateRequest;
@@ -154,67 +148,6 @@ final class WriteCommands {
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             shell.zooKeeper().delete(path, version);
             shell.screen().printResult("", Map.of("deleted", path));
-        }
-    }
-
-    static final class DeleteAll extends ReadCommands.OfPath {
-        private static final int MAX_BATCH = 10_000;
-
-        @Option(names = "-b", paramLabel = "BATCH")
-        private int batch = 1000;
-
-        @Override
-        public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            if (batch < 1 || batch > MAX_BATCH) {
-                throw ShellException.usage(
-                        "deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
-            }
-            if (path.equals("/")) {
-                throw ShellException.usage("deleteall: the root cannot be deleted; delete its children instead");
-            }
-            BatchClient zooKeeper = shell.zooKeeper();
-            OptionalInt atomically = zooKeeper.tryDeleteSubtree(path, ANY_VERSION);
-            int deleted = atomically.isPresent() ? atomically.getAsInt() : deleteOneByOne(zooKeeper);
-            shell.screen().printResult("", Map.of("deleted", path, "znodes", deleted));
-        }
-
-        private int deleteOneByOne(BatchClient zooKeeper) throws KeeperException, InterruptedException {
-            List<String> all = zooKeeper.listSubtree(path);
-            if (zooKeeper.exists(path, false) == null) {
-                throw new NoNodeException(path);
-            }
-            return deleteBackwards(zooKeeper, all);
-        }
-
-        /**
-         * Deletes {@code paths} in reverse order, with at most {@code batch} requests in flight. Ignores znodes that are already deleted.
-         */
-        private int deleteBackwards(ZooKeeper zooKeeper, List<String> paths)
-                throws KeeperException, InterruptedException {
-            Semaphore room = new Semaphore(batch);
-            AtomicInteger deleted = new AtomicInteger();
-            AtomicReference<KeeperException> failure = new AtomicReference<>();
-            for (int i = paths.size() - 1; i >= 0 && failure.get() == null; i--) {
-                room.acquire();
-                zooKeeper.delete(
-                        paths.get(i),
-                        ANY_VERSION,
-                        (code, path, context) -> {
-                            if (code == Code.OK.intValue()) {
-                                deleted.incrementAndGet();
-                            } else if (code != Code.NONODE.intValue()) {
-                                failure.compareAndSet(null, KeeperException.create(Code.get(code), path));
-                            }
-                            room.release();
-                        },
-                        null);
-            }
-            room.acquire(batch);
-            KeeperException first = failure.get();
-            if (first != null) {
-                throw first;
-            }
-            return deleted.get();
         }
     }
 

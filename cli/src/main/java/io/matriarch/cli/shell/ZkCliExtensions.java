@@ -26,11 +26,26 @@ public final class ZkCliExtensions {
         return Verbs.named(typed).map(Verbs.Entry::name);
     }
 
-    /** Runs {@code export} or {@code import}, prints the outcome and returns the exit code. The client stays open. */
+    /** Deletes a subtree of any size and prints the progress. Returns the error message, or empty after success. */
+    public static Optional<String> drain(ZooKeeper client, String path, int batch) throws InterruptedException {
+        try {
+            SubtreeCommands.DeleteAll.drain(
+                    client, screen(), path, Math.max(1, Math.min(batch, SubtreeCommands.DeleteAll.MAX_BATCH)));
+            return Optional.empty();
+        } catch (ShellException e) {
+            return Optional.of(e.text());
+        }
+    }
+
     @SuppressWarnings("DefaultCharset") // the same encoding as the output of zkCli's commands
-    public static int transfer(List<String> words, ZooKeeper client, String servers) {
-        Screen screen = new Screen(
+    private static Screen screen() {
+        return new Screen(
                 new PrintWriter(System.out), new PrintWriter(System.err), Screen.Style.PLAIN, AnsiStyle.isTerminal());
+    }
+
+    /** Runs {@code export}, {@code import} or {@code du}, prints the outcome and returns the exit code. The client stays open. */
+    public static int transfer(List<String> words, ZooKeeper client, String servers) {
+        Screen screen = screen();
         try (Session session = Session.borrowing(client, screen, servers)) {
             return new Shell(session, screen, "").execute(words);
         }

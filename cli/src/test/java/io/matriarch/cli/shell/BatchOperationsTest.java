@@ -66,7 +66,7 @@ class BatchOperationsTest {
     }
 
     /** Runs commands that are separated by semicolons, and returns the JSON output, the errors and the exit codes. */
-    private static String run(String servers, String commands) throws Exception {
+    static String run(String servers, String commands) throws Exception {
         StringWriter all = new StringWriter();
         Screen screen = new Screen(new PrintWriter(all), new PrintWriter(all), Screen.Style.JSON, false);
         Session.ConnectOptions options = new Session.ConnectOptions(30_000, 30_000, true, false, ClientAccess.plain());
@@ -147,13 +147,13 @@ class BatchOperationsTest {
     }
 
     @Test
-    void aSubtreeAboveJuteMaxbufferIsListedAtOnceAndDeletedOneByOne() throws Exception {
+    void aSubtreeAboveJuteMaxbufferIsDeletedOneByOne() throws Exception {
         String parent = "/" + "l".repeat(2500);
         createChildren(parent, "c", 1000);
         try (ClientProxy proxy = recording(keeper)) {
             assertThat(run(proxy.connectString(), "deleteall " + parent)).contains("\"znodes\":1001", "exit 0");
         }
-        assertThat(sent).contains(OpCode.REMOVE_RECURSIVE, OpCode.DELETE).doesNotContain(OpCode.GET_CHILDREN);
+        assertThat(sent).contains(OpCode.REMOVE_RECURSIVE, OpCode.DELETE);
     }
 
     @Test
