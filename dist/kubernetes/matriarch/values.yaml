@@ -43,7 +43,8 @@ backup:
   # Prefer a storage class that does not fail together with the servers' volumes.
   class: ""
 
-# The heap holds the whole tree; the rest of the memory is for buffers and the JVM itself.
+# Choose a heap of twice the size of the tree, which may fill up to 71 % of it (docs/memory.md).
+# The rest of the memory is for network buffers and the JVM itself.
 heapMegabytes: 512
 resources:
   requests: {cpu: 250m, memory: 1Gi}

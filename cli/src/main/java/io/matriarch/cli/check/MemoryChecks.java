@@ -1,8 +1,11 @@
 package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.core.database.HeapLedger;
+import io.matriarch.core.database.HeapLedger.Buffer;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
@@ -11,11 +14,12 @@ import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.internal.ConfigKeys;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the data and the load with the limits that {@link MemoryBudget} derives from the server's heap. */
+/** Compares the data and the load with the limits that {@link HeapLedger} derives from the server's heap. */
 final class MemoryChecks {
     private static final long HEAP_STEP_BYTES = 64L << 20;
     private static final long MAX_SUGGESTED_BYTES = 1L << 40;
@@ -24,6 +28,7 @@ final class MemoryChecks {
     private final MemoryBudget budget;
     private final @Nullable TreeFacts tree;
     private final ClientLoad load;
+    private final long watchBytes;
 
     /** {@code tree} is null if there is no data to measure. */
     MemoryChecks(ServerConfig config, ServerHeap heap, @Nullable TreeFacts tree, ClientLoad load) {
@@ -31,10 +36,44 @@ final class MemoryChecks {
         this.budget = budgetOf(heap.bytes());
         this.tree = tree;
         this.load = load;
+        this.watchBytes = watchBytes(tree == null ? 0 : tree.meanPathLength());
     }
 
     private MemoryBudget budgetOf(long heapBytes) {
         return MemoryBudget.of(heapBytes, config.get(ConfigKeys.TREE_HEAP_PERCENT));
+    }
+
+    /** Returns the ledger of a server that has loaded the tree and has no clients yet. */
+    private HeapLedger ledgerOf(MemoryBudget each) {
+        long treeBytes = tree == null ? 0 : tree.heapBytes();
+        return new HeapLedger(each, () -> treeBytes);
+    }
+
+    /** Returns the ledger after the measured clients have connected. Their reservations lower the tree limit, but never fill it. */
+    private HeapLedger ledgerWithLoad(MemoryBudget each) {
+        HeapLedger ledger = ledgerOf(each);
+        ledger.connections().use(Objects.requireNonNullElse(load.connections(), 0L) * connectionBytes());
+        ledger.watches().use(Objects.requireNonNullElse(load.watches(), 0L) * watchBytes);
+        return ledger;
+    }
+
+    /** Returns the size to which a reservation can grow. */
+    private static long capacityBytes(Reservation reservation, MemoryBudget each) {
+        reservation.use(each.heapBytes());
+        return reservation.reservedBytes();
+    }
+
+    private long connectionBytes() {
+        return ClientPort.connectionHeapBytes(config.clientTls().isPresent());
+    }
+
+    /** Assumes that each watch is on another path of the same length. */
+    private static long watchBytes(int pathLength) {
+        WatchTable table = new WatchTable((link, event, acl, zxid) -> {});
+        table.add(new LinkId(1), "/" + "x".repeat(pathLength), WatchKind.CHILD);
+        long firstBytes = table.heapBytes();
+        table.add(new LinkId(1), "/" + "y".repeat(pathLength + 1), WatchKind.CHILD);
+        return table.heapBytes() - firstBytes;
     }
 
     LimitResult treeSize() {
@@ -44,17 +83,17 @@ final class MemoryChecks {
         return compare(
                 "the tree",
                 tree == null ? null : tree.heapBytes(),
-                MemoryBudget::treeLimitBytes,
+                each -> ledgerWithLoad(each).treeLimitBytes(),
                 ServerHeap::format,
                 Status.PASSED,
-                "writes that grow the tree fail with BadArguments, so clients cannot acquire locks (treeHeapPercent=0 disables this)");
+                "writes that grow the tree fail with BadArguments, and locks have only a small reserve");
     }
 
     LimitResult listingSize() {
         return compare(
                 tree == null ? "one listing" : tree.listing(),
                 tree == null ? null : tree.listingBytes(),
-                MemoryBudget::listingBytes,
+                each -> ledgerOf(each).maxResponseBytes(),
                 ServerHeap::format,
                 Status.PASSED,
                 "that request fails with BadArguments");
@@ -75,35 +114,34 @@ final class MemoryChecks {
         return asEstimate(compare(
                 isSecure ? "connections, if all use TLS" : "connections",
                 load.connections(),
-                each -> each.connectionBytes() / ClientPort.connectionHeapBytes(isSecure),
+                each -> capacityBytes(ledgerOf(each).connections(), each) / connectionBytes(),
                 Long::toString,
                 Status.UNKNOWN,
                 "new connections are refused"));
     }
 
-    /** Assumes that each watch is on another path of average length. */
     LimitResult watches() {
-        WatchTable table = new WatchTable((link, event, acl, zxid) -> {});
-        table.add(new LinkId(1), "/" + "x".repeat(tree == null ? 0 : tree.meanPathLength()), WatchKind.CHILD);
         return asEstimate(compare(
                 "watches on distinct paths",
                 load.watches(),
-                each -> each.clientStateBytes(tree == null ? 0 : tree.heapBytes()) / table.heapBytes(),
+                each -> capacityBytes(ledgerWithLoad(each).watches(), each) / watchBytes,
                 Long::toString,
                 Status.UNKNOWN,
-                "the connection with the most watches is closed"));
+                "the client with the most watches is disconnected"));
     }
 
     LimitResult clientBuffers() {
-        return LimitResult.unknown(ServerHeap.format(budget.requestBytes()) + " for requests, "
-                + ServerHeap.format(budget.stalledResponseBytes()) + " for stalled responses");
+        return LimitResult.unknown(limitOf(Buffer.REQUESTS) + " for requests, " + limitOf(Buffer.OUTPUT)
+                + " for unread responses and events");
     }
 
     LimitResult replicationBuffers() {
-        return LimitResult.unknown(ServerHeap.format(budget.proposalBytes()) + " for uncommitted writes"
-                + (config.isStandalone()
-                        ? ""
-                        : ", " + ServerHeap.format(budget.peerBacklogBytes()) + " for lagging servers"));
+        return LimitResult.unknown(limitOf(Buffer.REPLICATION) + " for uncommitted writes"
+                + (config.isStandalone() ? "" : " and lagging servers"));
+    }
+
+    private String limitOf(Buffer buffer) {
+        return ServerHeap.format(ledgerWithLoad(budget).limitBytes(buffer));
     }
 
     /** Compares the limit of an uploaded tree with the present tree, which is what a backup would contain. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.archive.LimitedVolume;
+import io.matriarch.cli.batch.BatchClient;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
@@ -46,6 +47,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -210,27 +212,26 @@ class LimitChecksTest {
     }
 
     @Test
-    void treeSize_predictsWhetherAClientGetsALock() throws Exception {
+    void treeSize_predictsWhetherAClientCanCreate() throws Exception {
         settings = "treeHeapPercent=1";
         add("/large", 200_000);
         save();
         expect(Restriction.RESTORE_SPACE, Status.WARNING);
         LimitResult result = expect(Restriction.TREE_SIZE, Status.EXCEEDED);
-        assertThatThrownBy(() -> withClient(LimitChecksTest::lock))
-                .isInstanceOf(KeeperException.BadArgumentsException.class);
+        ClientAction create = client -> client.create("/new", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        assertThatThrownBy(() -> withClient(create)).isInstanceOf(KeeperException.BadArgumentsException.class);
         heapBytes = result.used() * 110;
         expect(Restriction.TREE_SIZE, Status.WARNING);
         followAdvice(result);
         expect(Restriction.TREE_SIZE, Status.PASSED);
         expect(Restriction.RESTORE_SPACE, Status.UNKNOWN);
-        withClient(LimitChecksTest::lock);
+        withClient(create);
     }
 
     @Test
     void listingSize_predictsWhetherGetChildrenWorks() throws Exception {
-        heapBytes = 8L << 20;
         add("/wide", 0);
-        for (int i = 0; i < 600; i++) {
+        for (int i = 0; i < 3000; i++) {
             add("/wide/" + "x".repeat(1000) + i, 0);
         }
         save();
@@ -250,7 +251,7 @@ class LimitChecksTest {
             sessions.put(id, 30_000);
         }
         save();
-        load = new ClientLoad(4096L, 1_000_000L, List.of());
+        load = new ClientLoad(10_000L, 1_000_000L, List.of());
         followAdvice(expect(restriction, expected));
         expect(restriction, Status.UNKNOWN);
     }
@@ -417,7 +418,8 @@ class LimitChecksTest {
     private void withClient(ClientAction action) throws Exception {
         try (MatriarchServer server = MatriarchServer.start(builder().build())) {
             assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
-            ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {});
+            ZooKeeper client = BatchClient.open(
+                    "127.0.0.1:" + server.clientPort(), 30_000, event -> {}, false, new ZKClientConfig());
             try {
                 action.run(client);
             } finally {
