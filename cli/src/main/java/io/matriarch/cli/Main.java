@@ -3,6 +3,7 @@ package io.matriarch.cli;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.console.ConsoleCommand;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.demo.DemoCommand;
 import io.matriarch.cli.disk.LogCommand;
 import io.matriarch.cli.disk.PurgeCommand;
@@ -83,7 +84,12 @@ public final class Main implements Callable<Integer> {
 
     /** Runs one command and exits with its exit code. */
     public static void main(String[] args) {
-        System.exit(commandLine().execute(args));
+        try {
+            System.exit(commandLine().execute(args));
+        } catch (OutOfMemoryError e) {
+            System.err.println("matriarch: " + LimitHints.outOfMemory());
+            System.exit(CommandLine.ExitCode.SOFTWARE);
+        }
     }
 
     static CommandLine commandLine() {

@@ -2,6 +2,7 @@ package io.matriarch.cli.backup;
 
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
@@ -196,9 +197,7 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             report.error("interrupted");
         } catch (OutOfMemoryError e) {
-            report.error("the tree does not fit into the heap of "
-                    + (Runtime.getRuntime().maxMemory() >> 20)
-                    + " MB. Give this command the heap of a server, for example with JVMFLAGS=-Xmx4g.");
+            report.error(LimitHints.outOfMemory());
         } finally {
             finished.countDown();
         }

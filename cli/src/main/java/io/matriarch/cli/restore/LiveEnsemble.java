@@ -1,6 +1,7 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
 import io.matriarch.cli.option.TimeSpan;
@@ -155,6 +156,10 @@ final class LiveEnsemble implements AutoCloseable {
             try {
                 return call.on(attempt == 1 ? client() : synced());
             } catch (KeeperException e) {
+                if (e.code() == Code.BADARGUMENTS) {
+                    throw new RestoreException(
+                            "Cannot " + what + ": " + e.getMessage() + "; " + LimitHints.LARGE_LISTING + ".", e);
+                }
                 if (!isLost(e.code()) || attempt == MAX_ATTEMPTS) {
                     throw new RestoreException(
                             "Cannot " + what + ": " + e.getMessage() + ". If a znode is larger than 1 MB, set"

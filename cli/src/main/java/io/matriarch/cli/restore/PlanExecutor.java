@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.subtree.MaskedAcls;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -230,6 +231,7 @@ final class PlanExecutor {
                                         ? " of its parent"
                                         : "")
                                 + ", or the superuser";
+                    case BADARGUMENTS -> "the server responded with " + code + "; " + LimitHints.FULL_TREE;
                     case QUOTAEXCEEDED -> "a hard quota is exceeded; raise it with the shell's setquota";
                     case INVALIDACL ->
                         "the servers reject its ACL; check their authentication providers, and add --auth digest:FILE";

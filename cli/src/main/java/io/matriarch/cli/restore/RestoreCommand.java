@@ -4,6 +4,7 @@ import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.FreshEpoch;
 import io.matriarch.cli.archive.Moment;
 import io.matriarch.cli.archive.RestorePoint;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
@@ -89,8 +90,7 @@ public final class RestoreCommand implements Callable<Integer> {
             return ExitCode.SOFTWARE;
         } catch (OutOfMemoryError e) {
             output.endProgress();
-            err.println(
-                    "matriarch restore: the tree does not fit into the heap. Set -Xmx in JVMFLAGS to that of a server, and run it again.");
+            err.println("matriarch restore: " + LimitHints.outOfMemory());
             return ExitCode.SOFTWARE;
         }
     }

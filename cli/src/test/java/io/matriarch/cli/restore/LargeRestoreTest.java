@@ -28,7 +28,7 @@ class LargeRestoreTest {
         long heapBytes = writeSource(source);
         try (MatriarchServer server = Restores.server(directory.resolve("data"), "forceSync=yes");
                 ZooKeeper client = superuser(address(server))) {
-            // A server needs three times the size of its tree.
+            // The manual recommends a heap of twice the size of the tree.
             String heap = "-Xmx" + Math.max(48, (2 * heapBytes) >> 20) + "m";
             Path log = directory.resolve("output");
             long began = System.nanoTime();

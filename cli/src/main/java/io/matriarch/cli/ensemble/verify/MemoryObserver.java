@@ -1,6 +1,7 @@
 package io.matriarch.cli.ensemble.verify;
 
 import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
 import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
@@ -16,7 +17,8 @@ import java.io.IOException;
 
 /** An observer that keeps the leader's tree in memory. */
 final class MemoryObserver implements Closeable {
-    private static final long MAX_BACKLOG_BYTES = 64L << 20;
+    private static final long MAX_BACKLOG_BYTES =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final ObserverConnection connection;
     private final UnappliedTransactions backlog = new UnappliedTransactions(MAX_BACKLOG_BYTES);
@@ -86,6 +88,8 @@ final class MemoryObserver implements Closeable {
             backlog.end("lost the leader " + leader() + " (" + e + "): retry when the ensemble is stable");
         } catch (InterruptedException e) {
             backlog.end("interrupted");
+        } catch (OutOfMemoryError e) {
+            backlog.end(LimitHints.outOfMemory());
         }
     }
 

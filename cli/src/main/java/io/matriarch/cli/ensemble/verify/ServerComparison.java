@@ -4,6 +4,7 @@ import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
 import io.matriarch.cli.ensemble.discovery.ReadingSession;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -18,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +43,9 @@ final class ServerComparison {
     /** The maximum number of differences that are read again, and therefore reported, per server. */
     static final int MAX_DIFFERENCES = 1_000;
 
+    /** A longer list is requested only if the numbers of children differ. Otherwise, reading each expected child proves the same. */
+    private static final int MAX_LISTED_BYTES = 256 << 10;
+
     private static final String USAGE = "/zookeeper_stats";
     private static final String QUOTA = "/zookeeper/quota/";
 
@@ -48,6 +53,9 @@ final class ServerComparison {
     private final ReadingSession session;
     private final Progress progress;
     private final Deque<Probe> probes = new ArrayDeque<>();
+    /** The paths that remain to be probed, for each open parent. They are built on demand, because the tree can fill most of the heap. */
+    private final Deque<Iterator<String>> children = new ArrayDeque<>();
+
     private final Map<String, Difference> differences = new LinkedHashMap<>();
     private final Set<String> unreadable = new LinkedHashSet<>();
     private boolean isDescending = true;
@@ -113,14 +121,27 @@ final class ServerComparison {
     }
 
     private void probe(String path) {
-        probes.addFirst(new Probe(Kind.DATA, path));
+        if (!path.equals(DataTree.CONFIG)) {
+            probes.addFirst(new Probe(Kind.DATA, path));
+        }
+    }
+
+    private boolean hasProbe() {
+        while (probes.isEmpty() && !children.isEmpty()) {
+            if (children.element().hasNext()) {
+                probe(children.element().next());
+            } else {
+                children.pop();
+            }
+        }
+        return !probes.isEmpty();
     }
 
     private void readAll() throws CannotVerifyException, InterruptedException {
         List<Probe> sent = new ArrayList<>(WINDOW);
-        while (!probes.isEmpty()) {
+        while (hasProbe()) {
             sent.clear();
-            while (!probes.isEmpty() && sent.size() < WINDOW) {
+            while (hasProbe() && sent.size() < WINDOW) {
                 Probe probe = probes.removeFirst();
                 session.send(probe.request());
                 sent.add(probe);
@@ -143,6 +164,9 @@ final class ServerComparison {
             if (expected != null) {
                 differ(probe.path, "missing", ValueFormat.stat(expected.stat()), "no such znode");
             }
+        } else if (reply.err() == ErrorCode.BAD_ARGUMENTS && probe.kind == Kind.CHILDREN) {
+            // The list exceeds the server's memory limit. The Stat has already shown any additional child.
+            descend(probe.path, expected, List.of());
         } else if (reply.err() != ErrorCode.OK) {
             throw new CannotVerifyException(session.server() + " failed a read of " + ValueFormat.text(probe.path)
                     + " with " + ErrorCode.name(reply.err()));
@@ -152,8 +176,8 @@ final class ServerComparison {
             compareStat(probe.path, expected, exists.stat());
         } else if (reply.body() instanceof Response.AclList acl) {
             compareAcl(probe.path, expected, acl.acl());
-        } else if (reply.body() instanceof Response.Children children) {
-            descend(probe.path, expected, children.names());
+        } else if (reply.body() instanceof Response.Children listed) {
+            descend(probe.path, expected, listed.names());
         }
     }
 
@@ -186,7 +210,11 @@ final class ServerComparison {
         if (!isUsage(path) && !expected.stat().equals(stat)) {
             differ(path, "Stat", ValueFormat.stat(expected.stat()), ValueFormat.stat(stat));
         }
-        if (isDescending && (stat.numChildren() > 0 || expected.childCount() > 0)) {
+        if (isDescending
+                && stat.numChildren() == expected.childCount()
+                && expected.childNamesBytes() > MAX_LISTED_BYTES) {
+            descend(path, expected, List.of());
+        } else if (isDescending && (stat.numChildren() > 0 || expected.childCount() > 0)) {
             probes.addFirst(new Probe(Kind.CHILDREN, path));
         }
         probes.addFirst(new Probe(Kind.ACL, path));
@@ -201,16 +229,17 @@ final class ServerComparison {
     }
 
     private void descend(String path, @Nullable Znode expected, List<String> names) {
-        Set<String> all = new LinkedHashSet<>(names);
-        if (expected != null) {
-            all.addAll(expected.childNames());
-        }
         String prefix = path.equals("/") ? "/" : path + "/";
-        for (String name : all) {
-            String child = prefix + name;
-            if (!child.equals(DataTree.CONFIG)) {
-                probe(child);
+        names.stream()
+                .map(name -> prefix + name)
+                .filter(child -> tree().find(child) == null)
+                .forEach(this::probe);
+        if (expected != null) {
+            List<Znode> known = new ArrayList<>(expected.childCount());
+            try (TreeView view = tree().view()) {
+                view.below(expected, false).forEachRemaining(known::add);
             }
+            children.push(known.stream().map(child -> prefix + child.name()).iterator());
         }
     }
 

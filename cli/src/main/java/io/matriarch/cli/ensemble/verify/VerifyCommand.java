@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble.verify;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
@@ -119,6 +120,8 @@ public final class VerifyCommand implements Callable<Integer> {
             report.notCompared(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             report.notCompared("interrupted");
+        } catch (OutOfMemoryError e) {
+            report.notCompared(LimitHints.outOfMemory());
         }
         return ExitCode.USAGE;
     }
