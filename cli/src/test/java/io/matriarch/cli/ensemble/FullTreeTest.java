@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
@@ -18,6 +19,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,8 +44,12 @@ class FullTreeTest {
 
                 assertThatThrownBy(() -> create(client, "/more", 20_000))
                         .isInstanceOf(KeeperException.BadArgumentsException.class);
-                assertThat(status(ensemble)).contains("heap", "-Xmx");
-                assertThat(consoleWarnings(network, address)).contains("heap");
+                assertThat(status(ensemble)).contains("heap", "-Xmx", "5 znodes", "97 KB limit", "left");
+                JsonNode tree = overview(network, address).path("tree");
+                assertThat(tree.path("limitBytes").asLong()).isEqualTo(100_000);
+                assertThat(tree.path("freeBytes").asLong()).isBetween(1L, 15_000L);
+                assertThat(overview(network, address).path("warnings").toString())
+                        .contains("heap");
                 assertThat(FourLetterWord.ask(network, address, "mntr"))
                         .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1");
 
@@ -53,6 +59,28 @@ class FullTreeTest {
             } finally {
                 client.close();
             }
+        }
+    }
+
+    @Test
+    void verifyComparesAParentThatIsTooWideToList() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(3, config -> config.memory(MemoryBudget.of(16 << 20, 0)))) {
+            ZooKeeper client = new ZooKeeper(ensemble.leader().connectString(), 30_000, event -> {});
+            try {
+                for (int i = 0; i < 200; i++) {
+                    create(client, "/" + "n".repeat(20_000) + i, 0);
+                }
+                assertThatThrownBy(() -> client.getChildren("/", false))
+                        .isInstanceOf(KeeperException.BadArgumentsException.class);
+            } finally {
+                client.close();
+            }
+            StringWriter out = new StringWriter();
+            int exit = new CommandLine(new EnsembleCommand())
+                    .setOut(new PrintWriter(out))
+                    .execute("verify", "--full", "--servers", ensemble.connectString());
+            assertThat(exit).as("%s", out).isZero();
+            assertThat(status(ensemble)).contains("204 znodes", "no limit");
         }
     }
 
@@ -68,10 +96,8 @@ class FullTreeTest {
         return out.toString();
     }
 
-    private static String consoleWarnings(Network network, Address address) {
+    private static JsonNode overview(Network network, Address address) {
         return EnsembleOverview.of(new EnsembleDiscovery(network, Map.of(address, 1L)))
-                .json(List.of())
-                .path("warnings")
-                .toString();
+                .json(List.of());
     }
 }

@@ -43,8 +43,9 @@ final class ServerQuery {
     ServerReport ask(Address address, @Nullable Long sid) {
         try {
             List<String> warnings = new ArrayList<>();
-            ServerReport report = queryPeer(address, warnings);
-            return report != null ? report : querySrvr(address, sid, warnings);
+            Map<String, String> sizes = new TreeMap<>();
+            ServerReport report = queryPeer(address, warnings, sizes);
+            return report != null ? report : querySrvr(address, sid, warnings, sizes);
         } catch (IOException e) {
             return ServerReport.unreachable(address, sid, String.valueOf(e.getMessage()));
         }
@@ -54,7 +55,7 @@ final class ServerQuery {
     List<String> warnings(Address address) {
         List<String> warnings = new ArrayList<>();
         try {
-            ServerReport unused = queryPeer(address, warnings);
+            ServerReport unused = queryPeer(address, warnings, new TreeMap<>());
         } catch (IOException e) {
             // The caller reports an unreachable server.
         }
@@ -126,8 +127,9 @@ final class ServerQuery {
         }
     }
 
-    /** Returns null if the server does not support {@code peer}. Adds the server's warnings to {@code warnings} in either case. */
-    private @Nullable ServerReport queryPeer(Address address, List<String> warnings) throws IOException {
+    /** Returns null if the server does not support {@code peer}. Fills {@code warnings} and the tree's {@code sizes} in either case. */
+    private @Nullable ServerReport queryPeer(Address address, List<String> warnings, Map<String, String> sizes)
+            throws IOException {
         long beganNanos = System.nanoTime();
         String answer;
         try {
@@ -145,17 +147,24 @@ final class ServerQuery {
             fields.path("warnings").forEach(warning -> warnings.add(warning.asText()));
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
+            for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
+                sizes.put(name, fields.path(name).asText());
+            }
+            // An older release has the sizes only in its metrics. The leader's are sufficient.
+            boolean needsMetrics = !fields.has("znodes") && standing.state() == PeerState.LEADING;
             return toReport(
                     address,
                     standing,
                     fields.path("atMicros").asLong() - hereMicros,
                     tookMicros / 2 + 1000,
                     warnings,
-                    keeper(fields));
+                    keeper(fields),
+                    needsMetrics ? tree(askMore(address, "srvr", ": "), askMore(address, "mntr", "\t")) : tree(sizes));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
                     .forEach(line -> warnings.add(line.substring(WARNING_PREFIX.length())));
+            sizes.putAll(lines(answer, ": "));
             return null; // standalone, still starting, or another release
         }
     }
@@ -177,7 +186,8 @@ final class ServerQuery {
             long aheadMicros,
             long errorMicros,
             List<String> warnings,
-            ServerReport.@Nullable Keeper keeper) {
+            ServerReport.@Nullable Keeper keeper,
+            @Nullable TreeUsage tree) {
         ServerReport.FsyncLatency force = standing.forces() == 0
                 ? null
                 : new ServerReport.FsyncLatency(standing.forceMedianMicros(), standing.forceMaxMicros());
@@ -196,10 +206,12 @@ final class ServerQuery {
                 aheadMicros,
                 errorMicros,
                 List.copyOf(warnings),
-                keeper);
+                keeper,
+                tree);
     }
 
-    private ServerReport querySrvr(Address address, @Nullable Long sid, List<String> warnings) throws IOException {
+    private ServerReport querySrvr(
+            Address address, @Nullable Long sid, List<String> warnings, Map<String, String> sizes) throws IOException {
         Map<String, String> told = lines(FourLetterWord.ask(network, address, "srvr"), ": ");
         Map<String, String> more = askMore(address, "mntr", "\t");
         Map<String, String> conf = sid == null ? askMore(address, "conf", "=") : Map.of();
@@ -222,7 +234,26 @@ final class ServerQuery {
                 0,
                 0,
                 List.copyOf(warnings),
-                null);
+                null,
+                sizes.containsKey("znodes") ? tree(sizes) : tree(told, more));
+    }
+
+    private static @Nullable TreeUsage tree(Map<String, String> sizes) {
+        Long znodes = number(sizes.get("znodes"));
+        return znodes == null
+                ? null
+                : new TreeUsage(znodes, number(sizes.get("treeHeapBytes")), number(sizes.get("treeLimitBytes")));
+    }
+
+    /** Compat: srvr counts the root twice. */
+    private static @Nullable TreeUsage tree(Map<String, String> srvr, Map<String, String> mntr) {
+        Long count = number(srvr.get("Node count"));
+        return count == null
+                ? null
+                : new TreeUsage(
+                        count - 1,
+                        number(mntr.get("zk_matriarch_tree_heap_bytes")),
+                        number(mntr.get("zk_matriarch_tree_heap_limit_bytes")));
     }
 
     private Map<String, String> askMore(Address address, String word, String separator) {

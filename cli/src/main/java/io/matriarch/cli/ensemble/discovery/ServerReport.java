@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param errorMicros the maximum error of {@code aheadMicros}
  * @param warnings conditions that the server itself reports, such as low disk space
  * @param keeper the state of ClickHouse Keeper's extensions, or null if it is not reported
+ * @param tree the size of the tree, or null if it is not reported
  */
 public record ServerReport(
         Address address,
@@ -42,7 +43,8 @@ public record ServerReport(
         long aheadMicros,
         long errorMicros,
         List<String> warnings,
-        @Nullable Keeper keeper) {
+        @Nullable Keeper keeper,
+        @Nullable TreeUsage tree) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -84,6 +86,7 @@ public record ServerReport(
                 aheadMicros,
                 errorMicros,
                 List.of(),
+                null,
                 null);
     }
 
@@ -107,7 +110,8 @@ public record ServerReport(
                 aheadMicros,
                 errorMicros,
                 warnings,
-                keeper);
+                keeper,
+                tree);
     }
 
     public boolean isLeading() {

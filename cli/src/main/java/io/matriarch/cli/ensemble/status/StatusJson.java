@@ -36,6 +36,10 @@ final class StatusJson {
         root.put("servingVoters", ensemble.servingVoters().size());
         ArrayNode servers = root.putArray("servers");
         ensemble.servers().forEach(server -> server(servers.addObject(), ensemble, server, leader));
+        TreeSummary tree = TreeSummary.of(ensemble);
+        if (tree != null) {
+            tree.writeTo(root.putObject("tree"));
+        }
         if (forecast != null) {
             forecast(root.putObject("ifLeaderDied"), forecast);
         }

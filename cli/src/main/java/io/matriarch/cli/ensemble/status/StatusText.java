@@ -39,6 +39,11 @@ final class StatusText {
             out.println();
             table(ensemble, answered, leader);
         }
+        TreeSummary tree = TreeSummary.of(ensemble);
+        if (tree != null) {
+            out.println();
+            say("", tree.text());
+        }
         if (leader != null && forecast != null) {
             out.println();
             say("", forecast.text(leader));

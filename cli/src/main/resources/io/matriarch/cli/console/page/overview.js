@@ -50,9 +50,10 @@ function rows(data) {
     server.startedMicros ? since(server.startedMicros / 1000) : '–', version(server)]) };
 }
 
-function facts({ lastElection: last, ifLeaderDied: next, leader }) {
+function facts({ lastElection: last, ifLeaderDied: next, leader, tree }) {
   const after = next?.medianMicros ? ` in about ${millis(next.medianMicros / 1000)}` : '';
   return h('dl.facts',
+    tree && [h('dt', 'Tree size'), h('dd', tree.summary)],
     last && [h('dt', 'Last election'), h('dd', `${since(last.atMicros / 1000)} ago. `,
       last.before != null && `Server ${last.before} ${ends[last.how] ?? last.how}, and `,
       link(`elections/${last.id}`, (last.before == null ? capital : String)(last.leader == null ? 'an election is in progress'

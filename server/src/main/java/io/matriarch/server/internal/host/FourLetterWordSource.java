@@ -76,7 +76,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public String standing(int clients) {
-        return peerCommand.of(core.status(), clients);
+        return peerCommand.of(core.status(), core.inspection(), clients);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.KeeperStatus;
 import io.matriarch.server.client.PeerAnswer;
@@ -27,10 +29,13 @@ final class PeerCommand {
         this.warnings = warnings;
     }
 
-    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning. */
-    String of(@Nullable PeerStatus status, int clients) {
+    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning and tree size. */
+    String of(@Nullable PeerStatus status, @Nullable PeerInspection core, int clients) {
         if (config.isStandalone()) {
-            return "A standalone server has no ensemble.\n" + warningLines();
+            return "A standalone server has no ensemble.\n" + warningLines()
+                    + treeSizes(core).entrySet().stream()
+                            .map(size -> size.getKey() + ": " + size.getValue() + "\n")
+                            .collect(Collectors.joining());
         } else if (status == null) {
             return "This server has only just begun.\n" + warningLines();
         }
@@ -66,8 +71,21 @@ final class PeerCommand {
         more.put("keeperEnabled", keeper.isEnabled());
         more.put("keeperFlags", keeper.flags().stream().map(KeeperFlag::label).toList());
         more.put("keeperReason", keeper.reason());
+        more.putAll(treeSizes(core));
         more.put("warnings", warnings.active());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
+    }
+
+    private static Map<String, Long> treeSizes(@Nullable PeerInspection core) {
+        Map<String, Long> sizes = new LinkedHashMap<>();
+        if (core != null) {
+            sizes.put("znodes", (long) core.tree().nodeCount());
+            sizes.put("treeHeapBytes", core.tree().heapBytes());
+            if (core.memory().treeLimitBytes() != MemoryBudget.NO_LIMIT) {
+                sizes.put("treeLimitBytes", core.memory().treeLimitBytes());
+            }
+        }
+        return sizes;
     }
 
     private String warningLines() {
