@@ -40,12 +40,12 @@ public final class Reservation {
         return reservedBytes - usedBytes < marginBytes / 2;
     }
 
-    /** Extends the reservation to the current use if the buffers can spare that much, and returns whether they can. */
+    /** Extends the reservation beyond the current use if the buffers can spare that much, and returns whether they can. */
     public boolean overdraw() {
-        if (usedBytes - reservedBytes > ledger.overdraftBytes()) {
+        if (usedBytes + marginBytes / 2 - reservedBytes > ledger.overdraftBytes()) {
             return false;
         }
-        reservedBytes = Math.max(reservedBytes, usedBytes);
+        reservedBytes = Math.max(reservedBytes, usedBytes + marginBytes / 2);
         return true;
     }
 

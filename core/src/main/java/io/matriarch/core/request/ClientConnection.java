@@ -6,8 +6,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.watch.WatchRestore;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.matriarch.wire.client.Reply;
-import io.matriarch.wire.client.WatchEvent;
+import io.matriarch.wire.client.OpCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,26 +35,6 @@ final class ClientConnection {
 
     /** A setWatches request and its progress. */
     record Restoring(QueuedRequest request, WatchRestore watches) {}
-
-    /** A queued reply and its estimated size. */
-    static final class Unsent {
-        Reply reply;
-        long sizeBytes;
-
-        /** The read that is still filling the reply, or null if the reply is complete. */
-        @Nullable
-        SlicedRead read;
-
-        Unsent(Reply reply) {
-            this.reply = reply;
-            this.sizeBytes = ReplySize.of(reply);
-        }
-
-        boolean isEvent() {
-            // The xid does not tell, because a client can give a request the xid of events.
-            return reply.body() instanceof WatchEvent;
-        }
-    }
 
     // Shared empty queues. A server may have many connections, and most never queue anything.
     private static final ArrayDeque<HeldFrame> NO_FRAMES = new ArrayDeque<>(0);
@@ -90,7 +69,7 @@ final class ClientConnection {
 
     /**
      * Requests that have not been answered, oldest first. Add to it with {@link #enqueue}. Invariant: either the first request has no
-     * outcome yet, or all requests are reads and {@link #unsent} is not empty.
+     * outcome yet, or all requests are reads that wait for the {@link SendWindow}.
      */
     ArrayDeque<QueuedRequest> queue = NO_REQUESTS;
 
@@ -100,7 +79,7 @@ final class ClientConnection {
     /** The number of reads that have taken effect. It may overflow. */
     int startedReads;
 
-    /** The estimated size of the responses to the queued reads. */
+    /** The estimated heap use of the responses to the queued reads. */
     long dueBytes;
 
     long heldBytes;
@@ -147,8 +126,23 @@ final class ClientConnection {
     /** The size of the watch events in {@link #unsent}. */
     long unsentEventBytes;
 
-    /** The estimated heap use of the lists of names in {@link #unsent}. */
-    long unsentListingBytes;
+    /** The heap that only this connection's output uses, as far as {@link OutputMemory} counts it. */
+    long responseBytes;
+
+    /** Its place in the {@link OutputQueue}, or null if it does not wait for other clients. */
+    OutputQueue.@Nullable Waiter waiter;
+
+    /** Whether the client took long to read its last window. */
+    boolean isSlowReader;
+
+    /** Whether its output was discarded. It gets nothing more, and is closed at the end of the step. */
+    boolean isEvicted;
+
+    /** The most heap that its watches and identities used while there was room for more. */
+    long acceptedStateBytes;
+
+    /** The highest zxid in a response. Events do not count, because clients do not remember their zxids. */
+    long answeredZxid;
 
     /** The estimated heap use of the identities that it gained by authentication. */
     long identityBytes;
@@ -159,8 +153,18 @@ final class ClientConnection {
     /** Bytes sent since the last request to the host for a writability notification. */
     long sentBytes;
 
+    long sentHeapBytes;
+    List<SharedBuffers.Pin> sentPins = List.of();
+
     /** Bytes sent before that request and not yet known to be read. */
     long awaitedBytes;
+
+    long awaitedHeapBytes;
+    List<SharedBuffers.Pin> awaitedPins = List.of();
+
+    /** When a scan first saw that request pending, or null if none has. */
+    @Nullable
+    Now awaitedSince;
 
     /** The time at which this connection began to wait for the server to serve. */
     long heldSinceNanos;
@@ -220,6 +224,26 @@ final class ClientConnection {
             unsent = new ArrayDeque<>(2);
         }
         unsent.add(last);
+    }
+
+    /** Records that a writability notification is requested for everything sent so far. */
+    void awaitSent() {
+        awaitedBytes = sentBytes;
+        awaitedHeapBytes = sentHeapBytes;
+        awaitedPins = sentPins;
+        sentBytes = 0;
+        sentHeapBytes = 0;
+        sentPins = List.of();
+    }
+
+    /** Whether output or reads wait for the {@link SendWindow}, so that further requests must be held. */
+    boolean isOutputBlocked() {
+        return !unsent.isEmpty() || (queuedReads > 0 && queuedReads == queue.size()) || waiter != null || isEvicted;
+    }
+
+    /** Whether the current or last request is a setWatches. */
+    boolean isRestoringWatches() {
+        return restoring != null || lastOpcode == OpCode.SET_WATCHES || lastOpcode == OpCode.SET_WATCHES2;
     }
 
     /** Returns the number of held frames and queued requests. */

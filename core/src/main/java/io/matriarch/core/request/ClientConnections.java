@@ -11,7 +11,9 @@ import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Id;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the client connections of one server by id and by session, and closes them. */
@@ -20,6 +22,7 @@ final class ClientConnections {
     private static final long MAX_IDENTITY_BYTES = 256 << 10;
 
     private static final int ID_BYTES = 32;
+    private static final int MAX_SLOW_READERS = 1024;
 
     private final WatchTable watches;
     private final OrphanedWrites orphans;
@@ -29,6 +32,9 @@ final class ClientConnections {
     private final RefusalLog refusals;
     private final LongTable<ClientConnection> links = new LongTable<>();
     private final LongTable<ClientConnection> bySession = new LongTable<>();
+
+    /** The sessions that were last disconnected for reading slowly, oldest first. */
+    private final Set<Long> slowReaders = new LinkedHashSet<>();
 
     private List<Id> lastIdentities = List.of();
     private long identityBytes;
@@ -51,6 +57,7 @@ final class ClientConnections {
             lastIdentities = link.identities;
         }
         links.putLong(link.id.value(), link);
+        window.memory().setConnections(links.size());
     }
 
     @Nullable
@@ -81,6 +88,19 @@ final class ClientConnections {
     /** Registers {@code link} as the connection of its session. */
     void established(ClientConnection link) {
         bySession.putLong(link.sessionId, link);
+        link.isSlowReader = slowReaders.remove(link.sessionId);
+    }
+
+    /** Treats the next connection of the session as a slow reader, so that its retry does not displace another client. */
+    void rememberSlowReader(long sessionId) {
+        slowReaders.add(sessionId);
+        if (slowReaders.size() > MAX_SLOW_READERS) {
+            slowReaders.remove(slowReaders.iterator().next());
+        }
+    }
+
+    RefusalLog refusals() {
+        return refusals;
     }
 
     /** Unregisters a session that has ended. Returns its connection, which stays open. */
@@ -118,7 +138,7 @@ final class ClientConnections {
         if (link.isOpen()) {
             window.flush(link);
             remove(link);
-            out.emit(new Effect.CloseLink(link.id, reason));
+            out.emit(new Effect.CloseLink(link.id, reason, link.isEvicted));
         }
     }
 
@@ -139,6 +159,7 @@ final class ClientConnections {
     /** Removes all state of a connection, except for writes that may still become transactions. */
     void remove(ClientConnection link) {
         links.remove(link.id.value());
+        window.memory().setConnections(links.size());
         watches.removeLink(link.id, window.turns().budget().freeUnits());
         identityBytes -= link.identityBytes;
         link.identityBytes = 0;

@@ -1,74 +1,195 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.database.Database;
-import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.watch.WatchTable;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Bounds the sum of what clients make a server keep for them: watches, identities, and responses and events that wait to be sent.
- * Beyond the limit, it closes the connection that uses most. Its session survives.
+ * Chooses the clients that pay when output or watches reach their limit (ADR 14).
  *
- * <p>Deviation: ZooKeeper has no such limit. Rejecting new watches instead would let one client deny them to all others, and a client
- * does not notice a rejected setWatches.
+ * <p>Deviation: ZooKeeper has no such limits, and runs out of memory. Rejecting new watches instead would let one client deny them to all
+ * others, and a client does not notice a rejected setWatches.
  */
 final class ClientMemory {
-    private static final long REPEAT_MILLIS = 10_000;
+    /** The interval of scans while memory is scarce. */
+    private static final int SCAN_MILLIS = 100;
+
+    /** A client that takes longer to read its window is a slow reader. */
+    private static final int SLOW_MILLIS = 800;
+
+    /** A slow reader is closed before a fast one that holds up to this many times as much, which will soon be free. */
+    private static final int SLOW_WEIGHT = 16;
 
     private final Database database;
     private final ClientConnections connections;
     private final WatchTable watches;
     private final SendWindow window;
-    private final EffectSink out;
-    private long nextWarningNanos;
-    private boolean hasWarned;
+    private final OutputMemory output;
+    private final Evictions evictions;
+    private long nextScanNanos = Long.MAX_VALUE;
+
+    /** Whether the watches of an evicted connection are still being removed. */
+    private boolean isReleasingWatches;
+
+    private record Holder(ClientConnection link, long bytes) {}
 
     ClientMemory(
-            Database database, ClientConnections connections, WatchTable watches, SendWindow window, EffectSink out) {
+            Database database,
+            ClientConnections connections,
+            WatchTable watches,
+            SendWindow window,
+            Evictions evictions) {
         this.database = database;
         this.connections = connections;
         this.watches = watches;
         this.window = window;
-        this.out = out;
+        this.output = window.memory();
+        this.evictions = evictions;
+        window.setOverflowListener(this::limitOutput);
     }
 
-    /** Closes connections until the rest are within the limits. Takes constant time if they are. */
+    /** Closes connections until the rest are within the limits. Takes constant time if they are. Ends every step that serves a client. */
     void enforce(Now now) {
-        long limitBytes =
-                database.memory().budget().clientStateBytes(database.tree().heapBytes());
-        while (watches.heapBytes() + connections.identityBytes() + window.unsentListingBytes() > limitBytes) {
+        window.releaseViews();
+        if (output.usedBytes() > output.limitBytes()) {
+            limitOutput();
+        }
+        evictions.complete(now);
+        limitWatches(now);
+        database.memory().ledger().setOpenOutputBytes(output.usedBytes());
+        if (nextScanNanos == Long.MAX_VALUE
+                && (window.isScarce() || !window.waiting().isEmpty())) {
+            nextScanNanos = now.plusMillis(SCAN_MILLIS);
+        }
+    }
+
+    /** Returns the time of the next {@link #scan} if memory is scarce, and otherwise Long.MAX_VALUE. */
+    long deadlineNanos() {
+        return nextScanNanos;
+    }
+
+    /** Finds the slow readers, and records which watches were accepted while there was room. */
+    void scan(Now now) {
+        nextScanNanos = Long.MAX_VALUE;
+        boolean hasRoom = !database.memory().ledger().watches().isTight();
+        for (ClientConnection link : connections.all()) {
+            if (link.awaitedBytes > 0) {
+                link.awaitedSince = link.awaitedSince == null ? now : link.awaitedSince;
+                link.isSlowReader |= isBehind(now, link);
+            }
+            if (hasRoom) {
+                link.acceptedStateBytes = Math.max(link.acceptedStateBytes, stateBytes(link));
+            }
+        }
+        window.waiting().scan(now);
+    }
+
+    private static boolean isBehind(Now now, ClientConnection link) {
+        return link.awaitedSince != null && now.millisSince(link.awaitedSince.nanos()) >= SLOW_MILLIS;
+    }
+
+    // --- output --------------------------------------------------------------------------------------------------
+
+    private void limitOutput() {
+        List<Holder> holders = holders(link -> output.responseBytesOf(link) + link.unsentEventBytes);
+        holders.sort(Comparator.comparingLong(each -> -each.bytes * (each.link.isSlowReader ? SLOW_WEIGHT : 1)));
+        long limitBytes = output.limitBytes();
+        // Free a little more than necessary, so that a burst does not sort the connections for each event.
+        for (int i = 0; i < holders.size() && output.usedBytes() > limitBytes - limitBytes / 32; i++) {
+            evict(holders.get(i), "all clients together exceed");
+        }
+    }
+
+    /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
+    boolean makeRoom(Now now) {
+        OutputQueue.Waiter waiter = window.waiting().overdue(now);
+        long missingBytes = waiter == null ? 0 : output.missingBytes(waiter.cost.heapBytes());
+        if (missingBytes <= 0) {
+            return false;
+        }
+        List<Holder> holders = holders(link -> isBehind(now, link) ? output.responseBytesOf(link) : 0);
+        if (holders.stream().mapToLong(Holder::bytes).sum() < missingBytes) {
+            return false;
+        }
+        // Among holders of a similar size, the one that began last loses least. The oldest can then finish.
+        holders.sort(Comparator.<Holder>comparingInt(each -> Long.numberOfLeadingZeros(each.bytes) / 2)
+                .thenComparingLong(each -> now.millisSince(each.link.awaitedSince.nanos())));
+        for (int i = 0; i < holders.size() && output.missingBytes(waiter.cost.heapBytes()) > 0; i++) {
+            evict(holders.get(i), "other clients wait because of");
+        }
+        evictions.complete(now);
+        return true;
+    }
+
+    private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {
+        List<Holder> holders = new ArrayList<>();
+        for (ClientConnection link : connections.all()) {
+            long bytes = bytesOf.applyAsLong(link);
+            if (bytes > 0) {
+                holders.add(new Holder(link, bytes));
+            }
+        }
+        return holders;
+    }
+
+    private void evict(Holder holder, String consequence) {
+        String what = holder.link.unsentEventBytes > holder.bytes / 2 ? "watch events" : "responses";
+        evictions.begin(
+                holder.link,
+                Cause.UNREAD_OUTPUT,
+                "its unread " + what + " use " + holder.bytes + " bytes of heap, and " + consequence + " the limit of "
+                        + output.limitBytes() + " bytes for unread output");
+    }
+
+    // --- watches -------------------------------------------------------------------------------------------------
+
+    private void limitWatches(Now now) {
+        Reservation reservation = database.memory().ledger().watches();
+        while (!reservation.use(watches.heapBytes() + connections.identityBytes())) {
             if (watches.hasRemovals()) {
                 // Closed connections must not cause an open one to be closed.
                 watches.continueRemovals(WorkBudget.DEFAULT.units());
                 continue;
             }
-            closeLargest(
-                    now,
-                    link -> watches.heapBytes(link.id) + link.identityBytes + link.unsentListingBytes,
-                    "watches, identities and unread listings");
+            ClientConnection link = connections.all().stream()
+                    .max(Comparator.comparingLong(this::blame))
+                    .orElseThrow();
+            long deservedBytes = database.tree().heapBytes() / (link.isRestoringWatches() ? 1 : 8);
+            if (reservation.usedBytes() > deservedBytes || !reservation.overdraw()) {
+                long bytes = stateBytes(link);
+                evictions.begin(
+                        link,
+                        Cause.WATCHES,
+                        "its watches and identities use " + bytes
+                                + " bytes of heap, and all clients together exceed the limit of "
+                                + reservation.reservedBytes() + " bytes for watches");
+                evictions.complete(now);
+                isReleasingWatches = true;
+            }
         }
-        while (window.hasTooManyEventsInAll()) {
-            closeLargest(now, link -> link.unsentEventBytes, "unread watch events");
+        if (isReleasingWatches && !watches.hasRemovals()) {
+            isReleasingWatches = false;
+            reservation.release();
         }
     }
 
-    private void closeLargest(Now now, ToLongFunction<ClientConnection> bytes, String what) {
-        ClientConnection largest =
-                connections.all().stream().max(Comparator.comparingLong(bytes)).orElseThrow();
-        String reason = "its " + what + " use " + bytes.applyAsLong(largest) + " bytes of heap";
-        window.drop(largest);
-        connections.close(largest, reason);
-        if (!hasWarned || now.isAtOrAfter(nextWarningNanos)) {
-            hasWarned = true;
-            nextWarningNanos = now.plusMillis(REPEAT_MILLIS);
-            out.trace(new TraceEvent.Warning(
-                    TraceEvent.Topic.SESSION,
-                    "Closing the connection of session 0x" + Long.toHexString(largest.sessionId) + " at "
-                            + largest.address + ": " + reason
-                            + ", and all clients together exceed the limit. Fix that client, or raise -Xmx."));
+    /** The watches that were added after room became scarce. Earlier ones count only if they, and not the tree, have filled the heap. */
+    private long blame(ClientConnection link) {
+        long bytes = stateBytes(link);
+        long limitBytes = database.memory().ledger().watches().reservedBytes();
+        if (bytes == 0) {
+            return Long.MIN_VALUE;
         }
+        return limitBytes > database.tree().heapBytes() ? bytes : bytes - link.acceptedStateBytes;
+    }
+
+    private long stateBytes(ClientConnection link) {
+        return watches.heapBytes(link.id) + link.identityBytes;
     }
 }

@@ -36,8 +36,10 @@ final class ClientOutput {
     }
 
     void send(ClientConnection link, Reply reply) {
-        count(link, reply);
-        window.send(link, reply);
+        if (!link.isEvicted) {
+            count(link, reply);
+            window.send(link, reply);
+        }
     }
 
     private void count(ClientConnection link, Reply reply) {
@@ -46,8 +48,8 @@ final class ClientOutput {
         link.lastZxid = reply.zxid();
     }
 
-    ConnectionTurns turns() {
-        return window.turns();
+    SendWindow window() {
+        return window;
     }
 
     /** Sends the reply to a request and records its latency. */
@@ -62,12 +64,13 @@ final class ClientOutput {
         request.link.latency.add(nanos);
         request.link.lastLatencyNanos = nanos;
         request.link.lastAnswerNanos = now.nanos();
+        request.link.answeredZxid = Math.max(request.link.answeredZxid, reply.zxid());
         request.link.lastOpcode = request.opcode;
         if (rest == null) {
             send(request.link, reply);
         } else {
             count(request.link, reply);
-            window.send(request.link, reply, rest);
+            window.send(request.link, reply, rest, request.cost);
         }
     }
 

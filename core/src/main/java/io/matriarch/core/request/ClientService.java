@@ -56,6 +56,8 @@ public final class ClientService {
     private final TransactionOutcomes outcomes;
     private final ConnectionTimeouts overdue;
     private final ClientMemory memory;
+    private final Evictions evictions;
+    private final Database database;
     private final DeferredWork deferred;
     private final OrphanedWrites orphans = new OrphanedWrites();
     private final ClientConnections connections;
@@ -68,18 +70,21 @@ public final class ClientService {
     /** Creates a service that is not serving yet. */
     public ClientService(ClientServiceConfig config, Database database, EffectSink out) {
         this.config = config;
+        this.database = database;
         this.out = out;
         this.watches = new WatchTable(this::fired);
         this.access = config.znodes().access();
         this.audit = new AuditTrail(
                 config.isAudited(), watches, new WriterReports(config.reportsWriters(), access, database, out), out);
         this.backlog = new RequestBacklog(config.bounds(), out);
-        this.window = new SendWindow(config.bounds(), out);
+        this.window = new SendWindow(
+                config.bounds(), new OutputMemory(database.memory().ledger()), out);
         this.output = new ClientOutput(out, window);
         this.sessions = new ClientSessions(config, database, out);
         this.connections = new ClientConnections(watches, orphans, backlog, window, out);
-        this.overdue = new ConnectionTimeouts(config, serving, connections, sessions, window, out);
-        this.memory = new ClientMemory(database, connections, watches, window, out);
+        this.overdue = new ConnectionTimeouts(config, serving, connections, sessions);
+        this.evictions = new Evictions(connections, sessions, serving, watches, window);
+        this.memory = new ClientMemory(database, connections, watches, window, evictions);
         this.blocked = new BlockedSessions(sessions, connections);
         this.handshakes = new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
         this.keeper = new KeeperService(config, serving, out);
@@ -100,6 +105,7 @@ public final class ClientService {
         this.outcomes = new TransactionOutcomes(serving, connections, sessions, orphans, handshakes, pipeline);
         this.deferred = new DeferredWork(window, intake, watches);
         database.setListener(new Changes());
+        database.tree().setReleaseListener(window.memory().shared()::released);
     }
 
     // --- connections ---------------------------------------------------------------------------------------------
@@ -113,9 +119,11 @@ public final class ClientService {
         } else if (event instanceof Event.ProofJudged judged) {
             proofJudged(now, judged);
         } else if (event instanceof Event.SessionEndRequested request) {
-            sessions.end(request.sessionId(), connections, serving.upstream());
+            sessions.end(request.sessionId(), "an operator", connections, serving.upstream());
         } else if (event instanceof Event.SessionBlocked block) {
             blocked.block(block.sessionId());
+        } else if (event instanceof Event.ClientEvicted evicted && connections.get(evicted.link()) != null) {
+            evictions.closedByHost(now, connections.get(evicted.link()));
         }
     }
 
@@ -152,6 +160,7 @@ public final class ClientService {
         if (link != null) {
             identification.judged(now, link, judged);
             intake.takeHeld(now, link);
+            memory.enforce(now);
         }
     }
 
@@ -163,6 +172,7 @@ public final class ClientService {
         }
         connections.remove(link);
         intake.sendToWaiting(now);
+        memory.enforce(now);
         return true;
     }
 
@@ -211,6 +221,7 @@ public final class ClientService {
             pipeline.resend(link);
             intake.takeHeld(now, link);
         }
+        memory.enforce(now);
     }
 
     /** Stops serving and holds the connections. Forwarded requests are now in doubt. */
@@ -256,6 +267,7 @@ public final class ClientService {
     public void serveUntil(Now now, long untilNanos) {
         if (serving.extendLease(now, untilNanos)) {
             intake.takeAllHeld(now);
+            memory.enforce(now);
         }
     }
 
@@ -277,6 +289,7 @@ public final class ClientService {
         sessions.local().startClocks(now);
         out.trace(new TraceEvent.ReadOnlyChanged(true));
         intake.takeAllHeld(now);
+        memory.enforce(now);
     }
 
     /** Leaves read-only mode. Closes the connections and sessions accepted since {@link #serveReadOnly}. */
@@ -335,6 +348,7 @@ public final class ClientService {
     /** Handles the leader's response to {@link Upstream#revalidate}. */
     public void revalidated(Now now, long sessionId, boolean isValid) {
         intake.takeHeldIfOpen(now, handshakes.revalidated(now, sessionId, isValid));
+        memory.enforce(now);
     }
 
     /** Returns the sessions that were active since the last call, with their timeouts, so that the leader can extend them. */
@@ -391,21 +405,24 @@ public final class ClientService {
             orphans.clear();
             handshakes.clear();
             sessions.treeReplaced();
+            database.tree().setReleaseListener(window.memory().shared()::released);
         }
     }
 
     /** Completes the oldest pending sync. Every transaction that it must reflect has been applied. */
     public void synced(Now now) {
         intake.takeHeldIfOpen(now, pipeline.synced(now));
+        memory.enforce(now);
     }
 
     // --- time ----------------------------------------------------------------------------------------------------
 
     /** Returns the time of the next {@link #tick}, or Long.MAX_VALUE if no timeout is pending. */
     public long deadlineNanos() {
-        return Math.min(
-                Math.min(deferred.deadlineNanos(), handshakes.deadlineNanos()),
-                Math.min(overdue.deadlineNanos(), sessions.local().deadlineNanos()));
+        long work = Math.min(deferred.deadlineNanos(), handshakes.deadlineNanos());
+        long limits = Math.min(memory.deadlineNanos(), evictions.deadlineNanos());
+        long timeouts = Math.min(overdue.deadlineNanos(), sessions.local().deadlineNanos());
+        return Math.min(work, Math.min(limits, timeouts));
     }
 
     /** Closes connections that have timed out, expires local sessions, and continues deferred work. */
@@ -419,15 +436,20 @@ public final class ClientService {
         }
         handshakes.releaseAfterLeaseWait(now).forEach(link -> intake.takeHeldIfOpen(now, link));
         handshakes.tick(now);
-        if (deferred.takeTurn(now)) {
-            memory.enforce(now);
-        }
-        if (overdue.isDue(now)) {
+        deferred.takeTurn(now);
+        boolean isOverdue = overdue.isDue(now);
+        if (isOverdue) {
             noteEndOfLease(now);
             overdue.close(now);
-            memory.enforce(now);
-            intake.sendToWaiting(now);
         }
+        if (isOverdue || now.isAtOrAfter(memory.deadlineNanos())) {
+            memory.scan(now);
+            do {
+                intake.sendToWaiting(now);
+            } while (memory.makeRoom(now));
+        }
+        memory.enforce(now);
+        evictions.tick(now);
     }
 
     // --- metrics -------------------------------------------------------------------------------------------------

@@ -127,13 +127,13 @@ final class ClientSessions {
         out.trace(new TraceEvent.SessionClosed(sessionId, reason));
     }
 
-    /** Closes a session for an operator, on whichever server its client is. If {@code leader} is null, only a local session is closed. */
-    void end(long sessionId, ClientConnections connections, @Nullable Upstream leader) {
+    /** Closes a session on whichever server its client is. If {@code leader} is null, only a local session is closed. */
+    void end(long sessionId, String who, ClientConnections connections, @Nullable Upstream leader) {
         ClientConnection link = connections.of(sessionId);
         if (local.remove(sessionId)) {
-            closed(sessionId, "closed by an operator");
+            closed(sessionId, "closed by " + who);
             if (link != null) {
-                connections.close(link, "an operator closed session 0x" + Long.toHexString(sessionId));
+                connections.close(link, who + " closed session 0x" + Long.toHexString(sessionId));
             }
         } else if (leader != null) {
             leader.submit(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, WriteRequest.OPERATOR));

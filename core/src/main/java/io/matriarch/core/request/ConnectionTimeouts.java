@@ -1,11 +1,9 @@
 package io.matriarch.core.request;
 
-import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.port.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Scans the connections several times per tick, and closes those that have timed out or have stopped reading. */
+/** Scans the connections several times per tick, and closes those that have timed out. */
 final class ConnectionTimeouts {
     private static final int SCANS_PER_TICK = 4;
 
@@ -13,23 +11,14 @@ final class ConnectionTimeouts {
     private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
-    private final SendWindow window;
-    private final EffectSink out;
     private long nextScanNanos;
 
     ConnectionTimeouts(
-            ClientServiceConfig config,
-            ServingState serving,
-            ClientConnections connections,
-            ClientSessions sessions,
-            SendWindow window,
-            EffectSink out) {
+            ClientServiceConfig config, ServingState serving, ClientConnections connections, ClientSessions sessions) {
         this.config = config;
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
-        this.window = window;
-        this.out = out;
     }
 
     /** Returns the time of the next scan, or Long.MAX_VALUE if there are no connections. */
@@ -57,22 +46,8 @@ final class ConnectionTimeouts {
             String reason = reason(now, link, isServed);
             if (reason != null) {
                 connections.close(link, reason);
-            } else if (window.hasTooManyEvents(link)) {
-                closeUnread(link);
             }
         }
-    }
-
-    /**
-     * Closes a connection with too many unread events. Events cannot be dropped, so the client must reconnect and set its watches again.
-     */
-    private void closeUnread(ClientConnection link) {
-        String reason = "the client is not reading, and " + link.unsentEventBytes + " bytes of watch events are queued";
-        window.drop(link);
-        connections.close(link, reason);
-        String session = "session 0x" + Long.toHexString(link.sessionId) + " at " + link.address;
-        out.trace(new TraceEvent.Warning(
-                TraceEvent.Topic.SESSION, "Closing the connection of " + session + ": " + reason));
     }
 
     /** Returns the reason to close the connection, or null to keep it. {@code isServed} is false while its frames are being held. */

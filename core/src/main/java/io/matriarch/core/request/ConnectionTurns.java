@@ -33,6 +33,11 @@ final class ConnectionTurns {
         return false;
     }
 
+    /** Gives the connection a turn, because output became ready outside one. */
+    void schedule(ClientConnection link) {
+        waiting.add(link);
+    }
+
     int waitingCount() {
         return waiting.size();
     }

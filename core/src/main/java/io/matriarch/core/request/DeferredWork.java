@@ -36,10 +36,10 @@ final class DeferredWork {
         return hasWork ? nextTurnNanos : Long.MAX_VALUE;
     }
 
-    /** Takes a turn if one is due, and returns whether it was. */
-    boolean takeTurn(Now now) {
+    /** Takes a turn if one is due. */
+    void takeTurn(Now now) {
         if (deadlineNanos() == Long.MAX_VALUE || !now.isAtOrAfter(nextTurnNanos)) {
-            return false;
+            return;
         }
         int units = turns.budget().units();
         nextTurnNanos = now.nanos() + turns.budget().pauseNanos();
@@ -59,7 +59,6 @@ final class DeferredWork {
             intake.sendToWaiting(now);
             intake.takeHeldIfOpen(now, finished);
         }
-        return true;
     }
 
     private void resume(Now now, ClientConnection link) {

@@ -39,7 +39,7 @@ final class FrameIntake {
                     link,
                     Cause.LARGE_REQUEST,
                     "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
-        } else if (mayProceed(now, link) && !mustWait(link, frame)) {
+        } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
             window.overtake(link, new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
@@ -52,17 +52,12 @@ final class FrameIntake {
         backlog.pauseIfFull(link);
     }
 
-    private boolean mustWait(ClientConnection link, Bytes frame) {
-        return pipeline.mustWait(link, frame)
-                || (window.isFull() && window.waitForRoom(link, pipeline.listingCost(link, frame)));
-    }
-
-    private boolean isHeldBack(ClientConnection link) {
-        return link.isWaitingForTurn || window.isWaitingForOthers(link);
+    private static boolean isHeldBack(ClientConnection link) {
+        return (link.isWaitingForTurn || link.waiter != null) && link.awaitedBytes == 0;
     }
 
     private boolean mayProceed(Now now, ClientConnection link) {
-        return serving.serves(now, link) && link.inbox.isEmpty() && link.unsent.isEmpty() && mayTake(link);
+        return serving.serves(now, link) && link.inbox.isEmpty() && !link.isOutputBlocked() && mayTake(link);
     }
 
     private static boolean mayTake(ClientConnection link) {
@@ -94,12 +89,12 @@ final class FrameIntake {
         if (serving.serves(now, link)) {
             pipeline.answerDue(now, link);
         }
-        while (serving.serves(now, link) && !link.inbox.isEmpty() && link.unsent.isEmpty()) {
+        while (serving.serves(now, link) && !link.inbox.isEmpty() && !link.isOutputBlocked()) {
             if (link.phase == ClientConnection.Phase.CLOSING) {
                 backlog.dropHeld(link);
                 return;
             }
-            if (!mayTake(link) || mustWait(link, link.inbox.peek().frame())) {
+            if (!mayTake(link) || pipeline.mustWait(link, link.inbox.peek().frame())) {
                 break;
             }
             ClientConnection.HeldFrame held = backlog.release(link);
@@ -110,11 +105,11 @@ final class FrameIntake {
 
     /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */
     void sendToWaiting(Now now) {
-        ClientConnection waiting = window.nextWaiting();
+        ClientConnection waiting = window.nextWaiting(pipeline::currentCost);
         while (waiting != null) {
             window.sendWaiting(waiting);
             takeHeld(now, waiting);
-            waiting = window.nextWaiting();
+            waiting = window.nextWaiting(pipeline::currentCost);
         }
         takeTurns(now);
     }

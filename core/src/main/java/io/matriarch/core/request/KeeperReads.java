@@ -63,8 +63,7 @@ final class KeeperReads {
         this.request = request;
         this.access = access;
         this.standard = new ReadHandler(database, watches, request, access, work);
-        this.bytesLeft = Math.min(
-                ReadHandler.MAX_MULTI_READ_BYTES, database.memory().budget().listingBytes());
+        this.bytesLeft = Math.min(ReadHandler.MAX_MULTI_READ_BYTES, work.maxBytes());
     }
 
     /** Whether this class answers {@code request} on a server that has the setting. */
@@ -102,10 +101,9 @@ final class KeeperReads {
         results = new ArrayList<>(ops.size());
         for (Request op : ops) {
             Reply part = evaluate(op);
-            bytesLeft -= part.body() instanceof KeeperResponse ? 0 : ReplySize.of(part);
-            bytesLeft -= part.body() instanceof KeeperResponse ? 0 : ReplySize.listingHeapBytes(part.body()) / 2;
+            bytesLeft -= Math.max(ReplySize.of(part), ReplySize.RESULT_BYTES + ReplySize.heapBytes(part.body()));
             if (bytesLeft < 0) {
-                return failed(ErrorCode.BAD_ARGUMENTS);
+                return failed(work.tooLarge(Math.min(ReadHandler.MAX_MULTI_READ_BYTES, work.maxBytes())));
             }
             results.add(resultOf(op.opcode() == OpCode.FILTERED_LIST ? OpCode.GET_CHILDREN2 : op.opcode(), part));
         }

@@ -26,8 +26,8 @@ final class QueuedRequest {
     @Nullable
     Request request;
 
-    /** The estimated response size. Set only for reads. */
-    long answerBytes;
+    /** The estimated cost of a read. It does not change while the request is queued. */
+    ReadCost cost = ReadCost.SMALL;
 
     /** Whether the request was sent upstream, so that its outcome determines the reply. */
     boolean isForwarded;

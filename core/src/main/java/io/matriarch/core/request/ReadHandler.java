@@ -3,20 +3,24 @@ package io.matriarch.core.request;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.EncodedStrings;
 import io.matriarch.wire.Id;
+import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.OpResult;
+import io.matriarch.wire.client.PartialListing;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +35,8 @@ final class ReadHandler {
     /** A small multi-read can request the same 1 MB znode thousands of times. No client accepts a response above this size. */
     static final long MAX_MULTI_READ_BYTES = 64L << 20;
 
-    /** The strings of a multi-read may take this many times the limit of a response. */
-    private static final int LISTING_HEAP_FACTOR = 2;
+    /** A partial list ends after this size, well below the limit of clients. */
+    static final int PARTIAL_LISTING_BYTES = 128 << 10;
 
     private static final int LAST_WATCH_TYPE = 5;
     private static final int ANY_WATCH_TYPE = 3;
@@ -43,14 +47,12 @@ final class ReadHandler {
     private final long sessionId;
     private final List<Id> identities;
     private final AccessControl access;
-    private final long maxListingBytes;
     private final ReadWork work;
 
     /** Creates a handler that checks permissions against the identities that the client had when {@code request} arrived. */
     ReadHandler(Database database, WatchTable watches, QueuedRequest request, AccessControl access, ReadWork work) {
         this.work = work;
         this.tree = database.tree();
-        this.maxListingBytes = database.memory().budget().listingBytes();
         this.watches = watches;
         this.link = request.link.id;
         this.sessionId = request.link.sessionId;
@@ -96,7 +98,8 @@ final class ReadHandler {
         } else if (request instanceof Request.Exists r) {
             return exists(r);
         } else if (request instanceof Request.GetChildren r) {
-            return getChildren(r, r.watch());
+            Znode parent = partiallyListed(r.path(), tree);
+            return parent == null ? getChildren(r, r.watch()) : firstChildren(parent, r.withStat());
         } else if (request instanceof Request.GetAcl r) {
             return getAcl(r.path());
         } else if (request instanceof Request.AddWatch r) {
@@ -160,26 +163,67 @@ final class ReadHandler {
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
-        List<String> names;
-        if (!work.allows(node.childCount())) {
-            EncodedStrings encoded = new EncodedStrings();
-            work.sliced().visitBelow(node, false, addingTo(encoded, Znode::name));
-            if (watch && !watches.has(link, request.path(), WatchKind.CHILD)) {
-                work.sliced().ifTooLarge(() -> work.revokeWatch(watches, request.path(), WatchKind.CHILD));
+        List<String> names = work.shared().listing(request.path(), node);
+        if (names == null) {
+            long bytes = tree.childNamesBytes(node);
+            if (bytes > work.maxBytes()) {
+                // Deviation: ZooKeeper builds a response of any size.
+                return failed(work.tooLarge(work.maxBytes()));
             }
-            names = encoded;
-        } else if (tree.heapBytes() > maxListingBytes && node.childNamesBytes() > maxListingBytes) {
-            // Deviation: ZooKeeper builds a response of any size.
-            return failed(ErrorCode.BAD_ARGUMENTS);
-        } else {
-            work.spend(node.childCount());
-            names = node.childNames();
+            names = list(request.path(), node, bytes, watch);
         }
         if (watch) {
             watches.add(link, request.path(), WatchKind.CHILD);
         }
-        return done(
-                request.withStat() ? new Response.ChildrenWithStat(names, node.stat()) : new Response.Children(names));
+        return children(names, node, request.withStat());
+    }
+
+    private List<String> list(String path, Znode node, long bytes, boolean watch) {
+        EncodedStrings names = new EncodedStrings();
+        if (bytes < SharedBuffers.MIN_LISTING_BYTES && work.allows(node.childCount())) {
+            work.spend(node.childCount());
+            node.forEachChild(child -> names.add(child.name()));
+            return names;
+        }
+        work.sliced().visitBelow(node, false, addingTo(names, Znode::name));
+        if (bytes >= SharedBuffers.MIN_LISTING_BYTES) {
+            work.sliced().share(SharedBuffers.ListingKey.of(path, node), names);
+        }
+        if (watch && !watches.has(link, path, WatchKind.CHILD)) {
+            work.sliced().ifTooLarge(() -> work.revokeWatch(watches, path, WatchKind.CHILD));
+        }
+        return names;
+    }
+
+    private static Outcome children(List<String> names, Znode node, boolean withStat) {
+        return done(withStat ? new Response.ChildrenWithStat(names, node.stat()) : new Response.Children(names));
+    }
+
+    /** Returns the parent whose {@link PartialListing} has this path, or null if the path is an ordinary one. */
+    static @Nullable Znode partiallyListed(String path, DataTree tree) {
+        return path.endsWith("/" + PartialListing.NAME) && tree.find(path) == null
+                ? tree.find(path.substring(0, path.lastIndexOf('/')))
+                : null;
+    }
+
+    private Outcome firstChildren(Znode parent, boolean withStat) {
+        int refused = whyNotReadable(parent);
+        if (refused != ErrorCode.OK) {
+            return failed(refused);
+        }
+        EncodedStrings names = new EncodedStrings();
+        try (TreeView view = tree.view()) {
+            Iterator<Znode> children = view.below(parent, false);
+            while (children.hasNext()) {
+                String name = children.next().name();
+                if (!names.isEmpty() && names.sizeBytes() + JuteWriter.sizeOf(name) > PARTIAL_LISTING_BYTES) {
+                    break;
+                }
+                names.add(name);
+            }
+        }
+        work.spend(names.size());
+        return children(names, parent, withStat);
     }
 
     /** Requires READ or ADMIN permission. Password hashes are hidden without ADMIN. */
@@ -217,7 +261,7 @@ final class ReadHandler {
     private Outcome multiRead(Request.MultiRead request) {
         List<OpResult> results = new ArrayList<>(request.ops().size());
         long bytes = 0;
-        long listingHeapBytes = 0;
+        long heapBytes = 0;
         for (Request op : request.ops()) {
             Outcome outcome = op instanceof Request.GetData get
                     ? getData(get.path(), false)
@@ -227,14 +271,13 @@ final class ReadHandler {
                             ? new OpResult(op.opcode(), 0, outcome.body)
                             : OpResult.failed(outcome.err));
             bytes += ReplySize.of(outcome.body);
-            listingHeapBytes += ReplySize.listingHeapBytes(outcome.body);
-            if (bytes > Math.min(MAX_MULTI_READ_BYTES, maxListingBytes)
-                    || listingHeapBytes > LISTING_HEAP_FACTOR * maxListingBytes) {
-                return failed(ErrorCode.BAD_ARGUMENTS);
+            heapBytes += ReplySize.RESULT_BYTES + ReplySize.heapBytes(outcome.body);
+            if (bytes > MAX_MULTI_READ_BYTES || heapBytes > work.maxBytes()) {
+                return failed(work.tooLarge(bytes > MAX_MULTI_READ_BYTES ? MAX_MULTI_READ_BYTES : work.maxBytes()));
             }
         }
         work.spend(results.size());
-        work.limitRest(Math.min(MAX_MULTI_READ_BYTES, maxListingBytes) - bytes);
+        work.limitRest(Math.min(MAX_MULTI_READ_BYTES - bytes, work.maxBytes() - heapBytes));
         return done(new Response.MultiResults(results));
     }
 

@@ -1,24 +1,31 @@
 package io.matriarch.core.request;
 
-import io.matriarch.core.database.Database;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The work of one read request: what its first step has done, and what is left for later steps. */
 final class ReadWork {
-    private final Database database;
+    private final DataTree tree;
+    private final OutputMemory memory;
     private final ConnectionTurns turns;
     private final ClientConnection link;
     private final int number;
     private long spentUnits;
+
+    /** The limit that the first step found exceeded, or -1. */
+    private long exceededBytes = -1;
+
     private @Nullable SlicedRead rest;
 
-    ReadWork(Database database, ConnectionTurns turns, ClientConnection link) {
-        this.database = database;
-        this.turns = turns;
+    ReadWork(DataTree tree, SendWindow window, ClientConnection link) {
+        this.tree = tree;
+        this.memory = window.memory();
+        this.turns = window.turns();
         this.link = link;
         this.number = ++link.startedReads;
     }
@@ -28,15 +35,28 @@ final class ReadWork {
         return spentUnits + units <= turns.budget().units();
     }
 
+    /** The most heap that the response may take. */
+    long maxBytes() {
+        return memory.maxResponseBytes();
+    }
+
+    SharedBuffers shared() {
+        return memory.shared();
+    }
+
+    /** Records that the response would exceed a limit, and returns the error code for that. */
+    int tooLarge(long limitBytes) {
+        exceededBytes = limitBytes;
+        return ErrorCode.BAD_ARGUMENTS;
+    }
+
     void spend(int units) {
         spentUnits += units;
     }
 
     /** Returns the part of the read that is done in slices. */
     SlicedRead sliced() {
-        rest = rest == null
-                ? new SlicedRead(database.tree(), database.memory().budget().listingBytes())
-                : rest;
+        rest = rest == null ? new SlicedRead(tree, maxBytes()) : rest;
         return rest;
     }
 
@@ -62,9 +82,19 @@ final class ReadWork {
         return rest != null;
     }
 
-    /** Ends the first step and charges it to the connection. Returns the work that must complete {@code reply}, or null if there is none. */
+    /**
+     * Ends the first step and charges it to the connection. Returns the work that must complete {@code reply}, or null if there is none.
+     *
+     * @param rejected receives the limit if the response is too large, now or later
+     */
     @Nullable
-    SlicedRead end(Reply reply) {
+    SlicedRead end(Reply reply, LongConsumer rejected) {
+        if (exceededBytes >= 0) {
+            rejected.accept(exceededBytes);
+        } else if (rest != null) {
+            long limitBytes = rest.maxBytes();
+            rest.ifTooLarge(() -> rejected.accept(limitBytes));
+        }
         turns.charge(link, spentUnits);
         if (rest != null && reply.err() != ErrorCode.OK) {
             rest.cancel();

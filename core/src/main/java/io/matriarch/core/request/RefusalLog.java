@@ -3,6 +3,9 @@ package io.matriarch.core.request;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.wire.client.KeeperRequest;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,6 +15,8 @@ import java.util.Map;
 final class RefusalLog {
     private static final int INTERVAL_MILLIS = 60_000;
     private static final int LINES_PER_CAUSE = 5;
+    private static final int LINES_PER_LIMIT = 100;
+    private static final int MAX_PATH_CHARS = 200;
 
     /** A cause has its own rate limit, so that a frequent one does not hide the others. */
     enum Cause {
@@ -26,7 +31,10 @@ final class RefusalLog {
         LARGE_REQUEST("increase that setting, or send fewer large requests at a time"),
         OTHER_ENSEMBLE("check its connect string and ensembleAuthName"),
         AUTHENTICATION("check its scheme and credentials"),
-        IDENTITIES("use fewer identities on each connection");
+        IDENTITIES("use fewer identities on each connection"),
+        LARGE_RESPONSE("read less at a time, delete znodes with deleteall, or raise -Xmx"),
+        UNREAD_OUTPUT("Check that client and its network, or raise -Xmx"),
+        WATCHES("Use fewer watches, or raise -Xmx");
 
         private final String advice;
 
@@ -50,13 +58,45 @@ final class RefusalLog {
     }
 
     void refused(Now now, String address, Cause cause, String reason) {
+        log(now, cause, "refused the client at " + address + ": " + reason + "; " + cause.advice, LINES_PER_CAUSE);
+    }
+
+    /** Logs a read that fails because its response would exceed {@code limitBytes}. */
+    void tooLarge(Now now, QueuedRequest read, long limitBytes) {
+        String path = read.request instanceof Request.GetChildren list ? " " + list.path() : "";
+        log(
+                now,
+                Cause.LARGE_RESPONSE,
+                "Rejecting " + OpCode.name(read.opcode) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
+                        + " of " + describe(read.link) + " with BadArguments: it exceeds the limit of " + limitBytes
+                        + " bytes for one response"
+                        + (KeeperRequest.isExtension(read.request)
+                                ? ", or lists more than " + KeeperReads.MAX_VISITED_ZNODES + " descendants"
+                                : "")
+                        + "; " + Cause.LARGE_RESPONSE.advice,
+                LINES_PER_LIMIT);
+    }
+
+    /** Logs a connection that is closed to free memory. */
+    void evicted(Now now, ClientConnection link, Cause cause, String reason) {
+        log(
+                now,
+                cause,
+                "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + ".",
+                LINES_PER_LIMIT);
+    }
+
+    private static String describe(ClientConnection link) {
+        return "session 0x" + Long.toHexString(link.sessionId) + " at " + link.address;
+    }
+
+    private void log(Now now, Cause cause, String text, int maxLines) {
         Interval interval = intervals.get(cause);
         if (interval == null || now.millisSince(interval.startNanos()) >= INTERVAL_MILLIS) {
             interval = new Interval(now.nanos(), new ArrayList<>());
             intervals.put(cause, interval);
         }
-        String text = "refused the client at " + address + ": " + reason + "; " + cause.advice;
-        if (interval.logged().size() < LINES_PER_CAUSE && !interval.logged().contains(text)) {
+        if (interval.logged().size() < maxLines && !interval.logged().contains(text)) {
             interval.logged().add(text);
             out.trace(
                     cause.isOrdinary()

@@ -19,6 +19,7 @@ final class RequestBacklog {
     private final EffectSink out;
     private int outstanding;
     private long outstandingBytes;
+    private long dueBytes;
 
     RequestBacklog(ClientQueueLimits bounds, EffectSink out) {
         this.bounds = bounds;
@@ -59,7 +60,7 @@ final class RequestBacklog {
         request.link.heldBytes += heapBytesOf(request);
         if (request.isRead()) {
             request.link.queuedReads++;
-            request.link.dueBytes += request.answerBytes;
+            addDue(request.link, request.cost.totalBytes());
         }
         throttle.kept(request.sizeBytes);
         outstandingBytes += heapBytesOf(request);
@@ -72,7 +73,7 @@ final class RequestBacklog {
         link.heldBytes -= heapBytesOf(request);
         if (request.isRead()) {
             link.queuedReads--;
-            link.dueBytes -= request.answerBytes;
+            addDue(link, -request.cost.totalBytes());
         }
         throttle.released(request.sizeBytes);
         outstandingBytes -= heapBytesOf(request);
@@ -87,9 +88,17 @@ final class RequestBacklog {
                         : 0);
     }
 
-    /** Whether the responses to the connection's queued reads would fill its send window. */
-    boolean hasMuchDue(ClientConnection link) {
-        return link.dueBytes >= bounds.unreadBytes();
+    private void addDue(ClientConnection link, long bytes) {
+        link.dueBytes += bytes;
+        dueBytes += bytes;
+    }
+
+    /** Whether the connection's queued reads need too much memory or work to be done without waiting. */
+    boolean hasMuchDue(ClientConnection link, OutputMemory memory) {
+        return link.queuedReads > 0
+                && (link.dueBytes >= bounds.unreadBytes()
+                        || (link.dueBytes > memory.allowanceBytes() && dueBytes > memory.limitBytes() / 16)
+                        || link.queue.getLast().request instanceof Request.SetWatches);
     }
 
     /** Discards the held frames. */
@@ -108,7 +117,7 @@ final class RequestBacklog {
         link.queue.clear();
         link.heldBytes = 0;
         link.queuedReads = 0;
-        link.dueBytes = 0;
+        addDue(link, -link.dueBytes);
     }
 
     private boolean isFull() {

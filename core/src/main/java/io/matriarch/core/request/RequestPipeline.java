@@ -40,6 +40,7 @@ final class RequestPipeline {
     private final RequestBacklog backlog;
     private final RequestThrottle throttle;
     private final ClientOutput output;
+    private final SendWindow window;
     private final KeeperService keeper;
 
     /** Pending syncs in the order in which they were forwarded, including those of closed connections. */
@@ -68,6 +69,7 @@ final class RequestPipeline {
         this.backlog = backlog;
         this.throttle = backlog.throttle();
         this.output = output;
+        this.window = output.window();
         this.keeper = keeper;
     }
 
@@ -79,21 +81,20 @@ final class RequestPipeline {
     // --- receiving -----------------------------------------------------------------------------------------------
 
     /**
-     * Whether the frame must be held. Every request waits while the client's credentials are being verified or its watches are being
-     * restored. A write also waits in three cases:
+     * Whether the frame must be held. Every request waits while the client's credentials are being verified, while its watches are being
+     * restored, and while earlier reads have large responses due. Those reads can wait for memory only if no write follows them. A write
+     * also waits in two cases:
      *
      * <ul>
      * <li>An earlier sync is pending. The write could commit first, and a read between the two would see it.
-     * <li>Earlier reads have large responses due. They must be evaluated before the write commits, however slowly the client reads.
      * <li>Too many writes from all clients are in flight.
      * </ul>
      */
     boolean mustWait(ClientConnection link, Bytes frame) {
-        if (link.pendingAuth != null || link.restoring != null) {
+        if (link.pendingAuth != null || link.restoring != null || backlog.hasMuchDue(link, window.memory())) {
             return true;
         }
-        boolean hasMuchDue = backlog.hasMuchDue(link);
-        boolean mayWait = link.unresolvedSyncs > 0 || hasMuchDue || throttle.isSaturated();
+        boolean mayWait = link.unresolvedSyncs > 0 || throttle.isSaturated();
         if (!mayWait || link.phase != ClientConnection.Phase.ESTABLISHED || frame.length() < REQUEST_HEADER_BYTES) {
             return false;
         }
@@ -101,24 +102,26 @@ final class RequestPipeline {
         if (!isForwarded(opcode)) {
             return false;
         }
-        return hasMuchDue
-                || (link.unresolvedSyncs > 0 && opcode != OpCode.SYNC)
+        return (link.unresolvedSyncs > 0 && opcode != OpCode.SYNC)
                 || (opcode != OpCode.CLOSE_SESSION && throttle.mustWait(link));
     }
 
-    /** The expected cost of the frame if it asks for a list or a count of znodes. */
-    ListingCost listingCost(ClientConnection link, Bytes frame) {
-        if (link.phase != ClientConnection.Phase.ESTABLISHED
-                || frame.length() < REQUEST_HEADER_BYTES
-                || !ListingCost.appliesTo(opcodeOf(frame))) {
-            return ListingCost.NONE;
-        }
-        try {
-            return ListingCost.of(
-                    keeper.decode(opcodeOf(frame), ClientRequest.decode(frame).body()), database.tree());
-        } catch (MalformedException malformed) {
-            return ListingCost.NONE; // the error is reported when the frame is processed
-        }
+    /** Estimates the cost of a read that is about to start. Most reads are small, and need no estimate while there is room. */
+    private ReadCost startingCost(QueuedRequest request) {
+        return ReadCost.mayBeLarge(request.opcode) || window.isScarce() ? costOf(request) : ReadCost.SMALL;
+    }
+
+    /** Estimates again what a waiting connection needs, if that is a list of children. */
+    ReadCost currentCost(OutputQueue.Waiter waiter) {
+        QueuedRequest next = waiter.link.queue.peek();
+        boolean isListing = waiter.link.unsent.isEmpty() && next != null && next.request instanceof Request.GetChildren;
+        return isListing ? costOf(next) : waiter.cost;
+    }
+
+    private ReadCost costOf(QueuedRequest request) {
+        return request.isRead()
+                ? ReadCost.of(request.request, request.link, database.tree(), window.memory())
+                : ReadCost.SMALL;
     }
 
     static boolean isPing(Bytes frame) {
@@ -212,12 +215,11 @@ final class RequestPipeline {
             request.closesLink = true;
         }
         request.isForwarded = request.reply == null && !endsLocally && isForwarded(request.opcode);
-        if (!request.isForwarded && link.queue.isEmpty()) {
+        boolean isNext = !request.isForwarded && link.queue.isEmpty();
+        request.cost = isNext ? startingCost(request) : costOf(request);
+        if (isNext && (!request.isRead() || window.admits(link, request.cost))) {
             answer(now, request);
             return;
-        }
-        if (request.isRead()) {
-            request.answerBytes = ReplySize.expected(request.request, database.tree());
         }
         backlog.queue(request);
         if (request.closesLink) {
@@ -331,12 +333,12 @@ final class RequestPipeline {
             restoreWatches(now, request.link, request.link.restoring);
             return;
         } else if (reply == null) {
-            ReadWork work = new ReadWork(database, output.turns(), request.link);
+            ReadWork work = new ReadWork(database.tree(), window, request.link);
             int xid = request.opcode == OpCode.PING ? Reply.XID_PING : request.xid;
             reply = keeper.isEnabled() && KeeperReads.handles(request)
                     ? new KeeperReads(keeper, database, watches, request, access, work).answer()
                     : new ReadHandler(database, watches, request, access, work).to(xid, request.request);
-            rest = work.end(reply);
+            rest = work.end(reply, limitBytes -> connections.refusals().tooLarge(now, request, limitBytes));
         } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded)) {
             // The reply may predate an earlier write. Update its zxid, because a client must never see zxids decrease.
             reply = new Reply(reply.xid(), lastApplied(), reply.err(), reply.body());
@@ -349,21 +351,24 @@ final class RequestPipeline {
     }
 
     /**
-     * Continues a setWatches while the connection has budget, and answers it when it is done. It is not sliced if later requests are queued
-     * already, because a write among them must find all watches set.
+     * Continues a setWatches while the connection has budget, and answers it when it is done.
+     *
+     * <p>Deviation: the reply does not advance the client's zxid. The Java client restores its watches in several requests. If it loses the
+     * connection between them, it must ask again from the same zxid, or the remaining watches miss their events.
      */
     private void restoreWatches(Now now, ClientConnection link, ClientConnection.Restoring restoring) {
-        ConnectionTurns turns = output.turns();
+        ConnectionTurns turns = window.turns();
         WatchRestore rest = restoring.watches();
         int slice = Math.max(1, turns.budget().units() / WorkBudget.UNITS_PER_NEW_WATCH);
         while (!rest.isDone()) {
-            if (link.queue.isEmpty() && !turns.mayContinue(link)) {
+            if (link.isOutputBlocked() || !turns.mayContinue(link)) {
                 return;
             }
             turns.charge(link, (long) rest.advance(database.tree(), slice) * WorkBudget.UNITS_PER_NEW_WATCH);
         }
         link.restoring = null;
-        output.answer(now, restoring.request(), new Reply(restoring.request().xid, lastApplied(), ErrorCode.OK, null));
+        long zxid = Math.max(link.answeredZxid, Math.min(rest.sinceZxid(), lastApplied()));
+        output.answer(now, restoring.request(), new Reply(restoring.request().xid, zxid, ErrorCode.OK, null));
     }
 
     /** Sets the reply of a forwarded request, and answers the requests that are now due on its connection. */
@@ -382,11 +387,20 @@ final class RequestPipeline {
         if (link.restoring != null && link.isOpen()) {
             restoreWatches(now, link, link.restoring);
         }
-        while (link.isOpen() && !link.queue.isEmpty() && !link.queue.peek().isUnresolved()) {
-            if (hasOnlyReads(link) && !link.unsent.isEmpty()) {
+        while (link.isOpen()
+                && !link.isEvicted
+                && !link.queue.isEmpty()
+                && !link.queue.peek().isUnresolved()) {
+            if (hasOnlyReads(link) && (!link.unsent.isEmpty() || link.waiter != null)) {
                 return;
             }
-            answer(now, backlog.dequeue(link));
+            ReadCost cost = startingCost(link.queue.element());
+            if (hasOnlyReads(link) && !window.admits(link, cost)) {
+                return;
+            }
+            QueuedRequest request = backlog.dequeue(link);
+            request.cost = cost;
+            answer(now, request);
         }
     }
 

@@ -3,12 +3,15 @@ package io.matriarch.core.request;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
+import io.matriarch.wire.EncodedStrings;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ final class SlicedRead {
     private long bytes;
     private UnaryOperator<Reply> finish = UnaryOperator.identity();
     private final List<Runnable> undo = new ArrayList<>();
+    private final Map<SharedBuffers.ListingKey, EncodedStrings> listings = new LinkedHashMap<>();
 
     /** Adds a znode to a response. */
     @FunctionalInterface
@@ -55,6 +59,25 @@ final class SlicedRead {
     /** Adds a visit of znodes that may have changed by then. The visitor must read only their paths. */
     void visit(Iterator<Znode> nodes, Visitor visitor) {
         parts.add(new Part(nodes, visitor));
+    }
+
+    /** Marks a list that this read fills as reusable by other reads. */
+    void share(SharedBuffers.ListingKey key, EncodedStrings names) {
+        listings.put(key, names);
+    }
+
+    /** Offers those lists, after the complete reply has been pinned. */
+    void offerListings(SharedBuffers shared) {
+        listings.forEach(shared::offer);
+    }
+
+    /** The heap use of the old state that only the view of this read needs. */
+    long retainedBytes() {
+        return view == null ? 0 : view.retainedBytes();
+    }
+
+    long maxBytes() {
+        return maxBytes;
     }
 
     /** Ends the read as too large. */

@@ -61,6 +61,11 @@ public final class WatchRestore {
         return count;
     }
 
+    /** The last zxid that the client had seen. */
+    public long sinceZxid() {
+        return sinceZxid;
+    }
+
     /** Whether every watch has been set or has fired. */
     public boolean isDone() {
         return !(data.hasNext() || exist.hasNext() || child.hasNext() || persistent.hasNext() || recursive.hasNext());

@@ -30,8 +30,18 @@ public final class WatchTable implements TreeListener {
     private static final int CHILD_EVENTS = WatchKind.CHILD.bit() | WatchKind.PERSISTENT.bit();
     private static final int ONE_SHOT = WatchKind.DATA.bit() | WatchKind.CHILD.bit();
 
-    /** A {@link Watch} and its slot in its watcher. */
-    private static final int WATCH_BYTES = 48;
+    private static final int LASTING = WatchKind.PERSISTENT.bit() | WatchKind.RECURSIVE.bit();
+
+    private static final int WATCH_BYTES = 32;
+
+    /** A slot in a {@link Watcher}, which stays when its watch is removed. */
+    private static final int SLOT_BYTES = 14;
+
+    /** A {@link Watcher}, its empty table and its map entry. */
+    private static final int WATCHER_BYTES = 168;
+
+    /** A smaller map of paths is not worth shrinking. */
+    private static final int SHRINKING_PATHS = 4096;
 
     /** A {@link WatchedPath} and its map entry, without the path. */
     private static final int PLACE_BYTES = 72;
@@ -43,6 +53,12 @@ public final class WatchTable implements TreeListener {
         final HashSlots<Watch> watches = new HashSlots<>(2);
         long notifiedInStep;
         long heapBytes;
+
+        /** The most watches that it has had at once. */
+        int slots;
+
+        /** The number of its persistent and recursive watches. */
+        int lasting;
 
         /** This watcher's share of {@link WatchTable#count}. */
         int count;
@@ -136,10 +152,11 @@ public final class WatchTable implements TreeListener {
 
     private final WatchSink sink;
     private final Map<LinkId, Watcher> watchers = new HashMap<>();
-    private final Map<String, WatchedPath> places = new HashMap<>();
+    private Map<String, WatchedPath> places = new HashMap<>();
     private final Random hashes = new Random(0);
     private final Queue<Watcher> closed = new ArrayDeque<>();
     private int count;
+    private int mostPlaces;
     private int recursiveCount;
     private int listedWatches;
     private int listedPaths;
@@ -160,11 +177,13 @@ public final class WatchTable implements TreeListener {
         if (watcher == null) {
             watcher = new Watcher(link);
             watchers.put(link, watcher);
+            heapBytes += WATCHER_BYTES;
         }
         WatchedPath place = places.get(path);
         if (place == null) {
             place = new WatchedPath(path, hashes.nextInt());
             places.put(path, place);
+            mostPlaces = Math.max(mostPlaces, places.size());
             heapBytes += heapBytesOf(place);
         }
         Watch watch = watcher.find(place);
@@ -172,6 +191,10 @@ public final class WatchTable implements TreeListener {
             watch = new Watch(watcher, place);
             place.add(watch);
             watcher.watches.add(place.hash, watch);
+            if (watcher.watches.size() > watcher.slots) {
+                watcher.slots++;
+                heapBytes += SLOT_BYTES;
+            }
             heapBytes += WATCH_BYTES;
             watcher.heapBytes += WATCH_BYTES + heapBytesOf(place);
         }
@@ -206,6 +229,7 @@ public final class WatchTable implements TreeListener {
             return;
         }
         watcher.isClosed = true;
+        heapBytes -= tableBytesOf(watcher);
         count -= watcher.count;
         listedWatches -= watcher.listed;
         listedLinks -= Integer.signum(watcher.listed);
@@ -257,7 +281,13 @@ public final class WatchTable implements TreeListener {
     /** The estimated heap use of the watches of {@code link}, as though no other link shared their paths. */
     public long heapBytes(LinkId link) {
         Watcher watcher = watchers.get(link);
-        return watcher == null ? 0 : watcher.heapBytes;
+        return watcher == null ? 0 : watcher.heapBytes + tableBytesOf(watcher);
+    }
+
+    /** Whether {@code link} has a persistent or recursive watch. Such a watch misses the events during a reconnect. */
+    public boolean hasPersistent(LinkId link) {
+        Watcher watcher = watchers.get(link);
+        return watcher != null && watcher.lasting > 0;
     }
 
     /** Returns the number of paths with at least one watch. */
@@ -432,6 +462,7 @@ public final class WatchTable implements TreeListener {
             watch.watcher.count += change;
         }
         recursiveCount += isRecursive(kinds) - isRecursive(watch.kinds);
+        watch.watcher.lasting += Integer.signum(kinds & LASTING) - Integer.signum(watch.kinds & LASTING);
         watch.kinds = (byte) kinds;
     }
 
@@ -442,12 +473,19 @@ public final class WatchTable implements TreeListener {
         if (watch.place.oldest == null) {
             places.remove(watch.place.path);
             heapBytes -= heapBytesOf(watch.place);
+            if (mostPlaces > SHRINKING_PATHS && places.size() < mostPlaces / 32) {
+                places = new HashMap<>(places); // a map keeps its largest table
+                mostPlaces = places.size();
+            }
         }
     }
 
-    /** Assumes two bytes a character, which saves a scan of the path. */
     private static long heapBytesOf(WatchedPath place) {
-        return PLACE_BYTES + HeapEstimate.ofString("") + HeapEstimate.ofArray(2L * place.path.length());
+        return PLACE_BYTES + HeapEstimate.ofString(place.path);
+    }
+
+    private static long tableBytesOf(Watcher watcher) {
+        return WATCHER_BYTES + (long) watcher.slots * SLOT_BYTES;
     }
 
     private void forget(Watch watch) {
@@ -456,6 +494,7 @@ public final class WatchTable implements TreeListener {
         watcher.watches.remove(watch.place.hash, watch);
         if (watcher.watches.size() == 0) {
             watchers.remove(watcher.link);
+            heapBytes -= tableBytesOf(watcher);
         }
     }
 

@@ -22,8 +22,7 @@ class ClientMemoryTest {
     private static final String LONG_NAME = "n".repeat(10 * KB);
 
     private final Server server = new Server(
-            Server.CONFIG.withBounds(
-                    new ClientQueueLimits(1000, 4096 * KB, 1000, 4096 * KB, 200 * KB, 500 * KB, 50 * KB)),
+            Server.CONFIG.withBounds(new ClientQueueLimits(1000, 4096 * KB, 1000, 4096 * KB, 200 * KB, 500 * KB)),
             BUDGET);
     private final TestClient modest;
 
@@ -43,7 +42,8 @@ class ClientMemoryTest {
 
         assertThat(greedy.heard()).endsWith("closed");
         assertThat(server.clientService.metrics().watchCount()).isOne();
-        assertThat(server.tree.hasSession(greedy.sessionId)).isTrue();
+        server.settle();
+        assertThat(server.tree.hasSession(greedy.sessionId)).isFalse();
         assertThat(warnings()).singleElement().asString().contains(Long.toHexString(greedy.sessionId), "watches");
     }
 
@@ -83,28 +83,15 @@ class ClientMemoryTest {
     }
 
     @Test
-    void limitsUnreadEventsWithoutWaitingForTheNextTick() {
-        TestClient watcher = server.connected();
-        watcher.send(new Request.AddWatch("/", 1));
-        modest.answer(TestClient.create(OpCode.CREATE, "/" + LONG_NAME, 0));
-
-        for (int i = 0; i < 100; i++) {
-            modest.answer(TestClient.set("/" + LONG_NAME, -1));
-        }
-
-        assertThat(watcher.heard()).endsWith("closed");
-    }
-
-    @Test
     void rejectsAListingThatIsTooLargeForTheHeap() {
         createChildren(20);
         assertThat(modest.err(new Request.GetChildren("/", false, false))).isZero();
         server.clientService.linkWritable(server.now(), modest.link);
         assertThat(modest.err(
-                        new Request.MultiRead(Collections.nCopies(2, new Request.GetChildren("/", false, false)))))
+                        new Request.MultiRead(Collections.nCopies(5, new Request.GetChildren("/", false, false)))))
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
 
-        createChildren(30);
+        createChildren(100);
 
         assertThat(modest.err(new Request.GetChildren("/", false, false))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
@@ -130,17 +117,6 @@ class ClientMemoryTest {
         assertThat(clients)
                 .allSatisfy(client ->
                         assertThat(client.heard()).singleElement().asString().startsWith("#1 0 "));
-    }
-
-    @Test
-    void limitsTheListingsThatWaitForClientsThatDoNotRead() {
-        createChildren(20);
-
-        for (int i = 0; i < 40; i++) {
-            server.connected().send(new Request.GetChildren("/", false, false));
-        }
-
-        assertThat(warnings()).singleElement().asString().contains("listings");
     }
 
     @Test

@@ -471,8 +471,8 @@ class ClientServiceTest {
 
     @Test
     void aFullQueuePausesReadsUntilHalfIsAnswered() {
-        Server small = new Server(
-                Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+        Server small =
+                new Server(Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient writer = small.connected();
         for (int i = 0; i < 5; i++) {
@@ -488,8 +488,8 @@ class ClientServiceTest {
 
     @Test
     void manyBytesPauseReadsToo() {
-        Server small = new Server(
-                Server.CONFIG.withBounds(new ClientQueueLimits(1000, 500, 1000, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+        Server small =
+                new Server(Server.CONFIG.withBounds(new ClientQueueLimits(1000, 500, 1000, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient writer = small.connected();
         writer.send(new Request.Create(OpCode.CREATE, "/a", Bytes.wrap(new byte[600]), Acl.OPEN, 0, -1));
@@ -500,8 +500,8 @@ class ClientServiceTest {
 
     @Test
     void withTooMuchOutstandingInAllLinksThatHaveSomeAreNotReadFrom() {
-        Server small = new Server(
-                Server.CONFIG.withBounds(new ClientQueueLimits(100, 1 << 20, 2, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+        Server small =
+                new Server(Server.CONFIG.withBounds(new ClientQueueLimits(100, 1 << 20, 2, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient one = small.connected();
         TestClient two = small.connected();

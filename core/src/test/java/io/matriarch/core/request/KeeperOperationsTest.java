@@ -233,6 +233,7 @@ class KeeperOperationsTest {
     @Test
     void aListAboveTheResponseLimitFailsInsteadOfBeingCut() {
         restart(KEEPER, TxnLimit.NONE, new MemoryBudget(1 << 20, MemoryBudget.NO_LIMIT));
+        server.hasFastReaders = true;
         create("/a");
         createChildren("/a", 3_000);
         Request some = new KeeperRequest.ListRecursive("/a", 1_000);

@@ -3,12 +3,10 @@ package io.matriarch.core.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
-import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
-import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class SendWindowTest {
     private static final int KILO = 1024;
 
-    private final Server server = new Server(Server.CONFIG.withBounds(
-            new ClientQueueLimits(1000, 1 << 20, 1000, 1 << 20, 200 * KILO, 500 * KILO, 10 * KILO)));
+    private final Server server = new Server(
+            Server.CONFIG.withBounds(new ClientQueueLimits(1000, 1 << 20, 1000, 1 << 20, 200 * KILO, 500 * KILO)));
 
     private TestClient withData() {
         server.clientService.serve(server.now(), server);
@@ -152,88 +150,19 @@ class SendWindowTest {
     }
 
     @Test
-    void whoLetsTooManyEventsWaitIsClosedAndNamed() {
-        TestClient client = withData();
-        client.send(new Request.AddWatch("/", 1));
-        read(client, 3);
-        TestClient other = server.connected();
-        for (int i = 0; i < 100; i++) {
-            other.answer(TestClient.create(OpCode.CREATE, "/n" + i, 0));
-        }
-        server.pass(Server.TICK_MILLIS);
-        assertThat(client.heard()).endsWith("closed");
-        assertThat(server.effects)
-                .anyMatch(effect -> effect instanceof Effect.Trace trace
-                        && trace.event() instanceof TraceEvent.Warning warning
-                        && warning.text().contains(" bytes of watch events"));
-    }
-
-    @Test
-    void manySlowReadersShareABoundAndOthersAreStillServed() {
-        withData();
-        List<TestClient> slow = new ArrayList<>();
-        for (int i = 0; i < 20; i++) {
-            slow.add(server.connected());
-        }
-        slow.forEach(client -> read(client, 2));
-        List<Integer> answered = new ArrayList<>();
-        slow.forEach(client -> answered.add(answers(client)));
-        assertThat(answered.stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(10);
-
-        TestClient other = server.connected();
-        assertThat(other.err(new Request.Exists("/big", false))).isEqualTo(ErrorCode.OK);
-        assertThat(other.err(TestClient.create(OpCode.CREATE, "/a", 0))).isEqualTo(ErrorCode.OK);
-
-        for (int round = 0; round < 20; round++) {
-            slow.forEach(this::taken);
-        }
-        for (int i = 0; i < slow.size(); i++) {
-            answered.set(i, answered.get(i) + answers(slow.get(i)));
-        }
-        assertThat(answered).isEqualTo(Collections.nCopies(20, 2));
-    }
-
-    @Test
-    void manySlowReadersOfSmallZnodesShareItToo() {
+    void windowsShrinkWhenManySlowReadersHoldCopiesOfSmallZnodes() {
         TestClient first = withData();
         first.answer(new Request.Create(
-                OpCode.CREATE, "/small", Bytes.wrap(new byte[30 * KILO]), Acl.OPEN, 0, Request.Create.NO_TTL));
+                OpCode.CREATE, "/small", Bytes.wrap(new byte[15 * KILO]), Acl.OPEN, 0, Request.Create.NO_TTL));
         int sum = 0;
         for (int i = 0; i < 50; i++) {
             TestClient slow = server.connected();
-            for (int j = 0; j < 7; j++) {
+            for (int j = 0; j < 14; j++) {
                 slow.send(new Request.GetData("/small", false));
             }
             sum += answers(slow);
         }
-        assertThat(sum).isBetween(100, 170);
-    }
-
-    /** It would take its server for dead. */
-    @Test
-    void whoWaitsForOthersIsAnsweredItsPings() {
-        withData();
-        for (int i = 0; i < 10; i++) {
-            read(server.connected(), 1);
-        }
-        TestClient last = server.connected();
-        read(last, 1);
-        last.send(Reply.XID_PING, OpCode.PING, Bytes.EMPTY);
-        assertThat(last.heard()).containsExactly("#" + Reply.XID_PING + " 0");
-    }
-
-    @Test
-    void whoIsGoneMakesRoomForOthers() {
-        withData();
-        List<TestClient> slow = new ArrayList<>();
-        for (int i = 0; i < 11; i++) {
-            slow.add(server.connected());
-            read(slow.get(i), 1);
-        }
-        TestClient last = slow.get(10);
-        assertThat(answers(last)).isZero();
-        server.clientService.linkDown(server.now(), slow.get(0).link);
-        assertThat(answers(last)).isEqualTo(1);
+        assertThat(sum).isBetween(200, 340);
     }
 
     @Test

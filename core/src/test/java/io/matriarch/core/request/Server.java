@@ -44,6 +44,9 @@ final class Server implements Upstream {
     /** Whether {@link #settle} also takes the turns that sliced work needs. */
     boolean settlesDeferredWork = true;
 
+    /** Whether {@link #settle} also reports all output as read. */
+    boolean hasFastReaders;
+
     private final ArrayDeque<Runnable> outcomes = new ArrayDeque<>();
     private long millis = 1_000_000;
     private long zxid = 0x100000000L;
@@ -59,7 +62,14 @@ final class Server implements Upstream {
 
     Server(ClientServiceConfig config, MemoryBudget budget) {
         database = new Database(tree, budget);
-        clientService = new ClientService(config, database, effects::add);
+        clientService = new ClientService(config, database, this::emit);
+    }
+
+    private void emit(Effect effect) {
+        effects.add(effect);
+        if (hasFastReaders && effect instanceof Effect.AwaitWritable await) {
+            outcomes.addFirst(() -> clientService.linkWritable(now(), await.link()));
+        }
     }
 
     @Override

@@ -438,8 +438,8 @@ class SessionsTest {
 
     @Test
     void theQueueOfAHeldLinkIsBounded() {
-        Server small = new Server(
-                Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+        Server small =
+                new Server(Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient client = small.connected();
         small.clientService.suspend(small.now(), "lost");

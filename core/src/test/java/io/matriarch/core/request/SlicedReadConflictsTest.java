@@ -38,6 +38,7 @@ class SlicedReadConflictsTest {
     private void start(MemoryBudget memory) {
         ZnodeConfig keeper = ZnodeConfig.DEFAULT.withKeeper(true);
         server = new Server(Server.CONFIG.withAccess(null, keeper).withBounds(LIMITS), memory);
+        server.hasFastReaders = memory.isBounded();
         server.clientService.serve(server.now(), server);
         owner = server.connected();
         createWithChildren(owner, "/wide", CHILDREN, 0);
@@ -59,7 +60,7 @@ class SlicedReadConflictsTest {
         server.settlesDeferredWork = false;
 
         client.create("/before");
-        client.send(new KeeperRequest.ListWithData("/wide", true, Filter.ALL, true, false));
+        client.send(new KeeperRequest.ListWithData("/wide", true, Filter.ALL, true, true));
         client.send(new Request.GetChildren("/wide", true, false));
         client.create("/after");
         server.settlesDeferredWork = true;
@@ -151,12 +152,13 @@ class SlicedReadConflictsTest {
     @Test
     void aReplyWithTheXidOfEventsDoesNotRaiseTheLimitOfQueuedEvents() {
         start(MemoryBudget.UNLIMITED);
-        SendWindow window = new SendWindow(LIMITS, effect -> {});
+        SendWindow window =
+                new SendWindow(LIMITS, new OutputMemory(server.database.memory().ledger()), effect -> {});
         ClientConnection link = new ClientConnection(new Event.ClientLinkUp(owner.link, "10.0.0.1"), server.now());
         SlicedRead read = new SlicedRead(server.tree, Long.MAX_VALUE);
         read.visitBelow(server.tree.find("/wide"), false, child -> 0);
 
-        window.send(link, new Reply(Reply.XID_WATCH, 1, ErrorCode.OK, null), read);
+        window.send(link, new Reply(Reply.XID_WATCH, 1, ErrorCode.OK, null), read, ReadCost.SMALL);
         window.flush(link);
 
         assertThat(link.unsentEventBytes).isZero();

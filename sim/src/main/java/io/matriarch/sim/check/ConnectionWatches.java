@@ -38,6 +38,9 @@ public final class ConnectionWatches {
     /** The exists watches of an unanswered setWatches. The server may set them after the znode was created and deleted again. */
     private final Set<Watch> reclaiming = new TreeSet<>();
 
+    /** An answered setWatches. Its reply has an old zxid, so only the next reply shows up to when it restored the watches. */
+    private Request.@Nullable SetWatches answeredClaim;
+
     /** Compat: setWatches reports a deletion once for the data watch and once for the child watch of a path. */
     private final Set<String> deletedTwice = new TreeSet<>();
 
@@ -140,8 +143,12 @@ public final class ConnectionWatches {
     void replied(Operation operation, Reply reply) {
         persistent.replied(operation, reply);
         Iterator<Map.Entry<Watch, Long>> entries = armed.entrySet().iterator();
-        boolean isReclaim = operation.request() instanceof Request.SetWatches;
-        if (isReclaim) {
+        Request.SetWatches claim = reply.zxid() > 0 ? answeredClaim : null;
+        if (operation.request() instanceof Request.SetWatches set) {
+            claim = set;
+            answeredClaim = set;
+        } else if (claim != null) {
+            answeredClaim = null;
             isReclaiming = false;
             reclaiming.clear();
             deletedTwice.clear();
@@ -152,8 +159,7 @@ public final class ConnectionWatches {
             if (missed == null || missed.zxid() > reply.zxid()) {
                 continue;
             }
-            if (isReclaim
-                    && isUnseenByReclaim(entry.getKey(), (Request.SetWatches) operation.request(), reply.zxid())) {
+            if (claim != null && isUnseenByReclaim(entry.getKey(), claim, reply.zxid())) {
                 entry.setValue(reply.zxid());
                 continue;
             }

@@ -88,9 +88,9 @@ public final class PersistentWatches {
         requireReceivedUpTo(reply.zxid(), operation);
         confirmed = operation.identities();
         Request request = operation.request();
-        if (request instanceof Request.SetWatches) {
-            isRestoring = false;
-        } else if (request instanceof Request.AddWatch add) {
+        // The reply to setWatches has an old zxid, so only the next reply shows up to when the watches were not set.
+        isRestoring &= request instanceof Request.SetWatches || reply.zxid() <= 0;
+        if (request instanceof Request.AddWatch add) {
             (add.mode() == RECURSIVE_MODE ? recursive : persistent).add(add.path());
             requireOutcome(operation, reply, ErrorCode.OK);
         } else if (request instanceof Request.RemoveWatches remove) {

@@ -36,6 +36,9 @@ final class Watches {
     /** The exists watches of an unanswered setWatches. The server may set them after the znode was created and deleted again. */
     private final Set<Watch> claiming = new HashSet<>();
 
+    /** An answered setWatches. Its reply has an old zxid, so only the next reply shows up to when it restored the watches. */
+    private Request.@Nullable SetWatches answeredClaim;
+
     /** Compat: setWatches reports a deletion once for the data watch and once for the child watch of a path. */
     private final Set<String> deletedTwice = new HashSet<>();
 
@@ -106,8 +109,12 @@ final class Watches {
 
     /** Checks that all events up to the reply's zxid arrived before the reply. */
     void replied(Call call, Reply reply) {
-        boolean isClaim = call.request() instanceof Request.SetWatches;
-        if (isClaim) {
+        Request.SetWatches claim = reply.zxid() > 0 ? answeredClaim : null;
+        if (call.request() instanceof Request.SetWatches set) {
+            claim = set;
+            answeredClaim = set;
+        } else if (claim != null) {
+            answeredClaim = null;
             claiming.clear();
             deletedTwice.clear();
         }
@@ -116,7 +123,7 @@ final class Watches {
             if (!Objects.equals(armed.get(missed.watch), missed.since)) {
                 continue;
             }
-            if (isClaim && isUnseenByClaim(missed.watch, (Request.SetWatches) call.request())) {
+            if (claim != null && isUnseenByClaim(missed.watch, claim)) {
                 arm(missed.watch, reply.zxid());
                 continue;
             }

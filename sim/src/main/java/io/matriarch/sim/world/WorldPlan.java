@@ -632,7 +632,7 @@ record WorldPlan(
         if (!hasSlowReaders()) {
             return ClientQueueLimits.DEFAULT.withWork(workBudget());
         }
-        ClientQueueLimits low = new ClientQueueLimits(4, 1_000, 12, 2_000, 300, 900, 1 << 20).withWork(workBudget());
+        ClientQueueLimits low = new ClientQueueLimits(4, 1_000, 12, 2_000, 300, 900).withWork(workBudget());
         return sessionTimeoutMillis / tickMillis % 3 == 0
                 ? low.withThrottle(12, new ThrottleRules(3, 0, false, -1, 0))
                 : low;

@@ -7,6 +7,7 @@ import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.WatchEvent;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 
@@ -63,7 +64,7 @@ public final class RequestDefects {
                 @Advice.This SendWindow window,
                 @Advice.Argument(0) ClientConnection link,
                 @Advice.Argument(1) Reply reply) {
-            boolean isEvent = new ClientConnection.Unsent(reply).isEvent();
+            boolean isEvent = reply.body() instanceof WatchEvent;
             if (isEvent) {
                 window.overtake(link, reply);
             }

@@ -50,12 +50,11 @@ public final class CoreSetup {
                 .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
                 .withAudit(config.isAudited())
                 .withWriterReports(config.get(ConfigKeys.SESSION_RECORD_SIZE) > 0)
-                .withBounds(ClientQueueLimits.within(config.memory().heapBytes())
-                        .withThrottle(
-                                config.floods()
-                                        .outstandingRequests(
-                                                configuration.participants().size()),
-                                config.floods().requests()))
+                .withBounds(ClientQueueLimits.DEFAULT.withThrottle(
+                        config.floods()
+                                .outstandingRequests(
+                                        configuration.participants().size()),
+                        config.floods().requests()))
                 // Compat: a standalone ZooKeeper server has no local or read-only sessions either.
                 .withSessions(
                         config.isStandalone() ? SessionRules.DEFAULT : config.sessionRules(),

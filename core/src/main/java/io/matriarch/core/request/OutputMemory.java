@@ -1,0 +1,89 @@
+package io.matriarch.core.request;
+
+import io.matriarch.core.database.HeapLedger;
+import java.util.List;
+
+/** Adds up the heap that responses and events use until clients have read them, and compares it with the ledger's limit (ADR 14). */
+final class OutputMemory {
+    private static final int MIN_ALLOWANCE_BYTES = 256;
+
+    private final HeapLedger ledger;
+    private final SharedBuffers shared = new SharedBuffers();
+    private final EventLog events = new EventLog();
+    private long responseBytes;
+    private int connections;
+
+    OutputMemory(HeapLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    SharedBuffers shared() {
+        return shared;
+    }
+
+    EventLog events() {
+        return events;
+    }
+
+    void setConnections(int count) {
+        connections = count;
+    }
+
+    /** Changes the heap that only the output of {@code link} uses. */
+    void charge(ClientConnection link, long bytes) {
+        link.responseBytes += bytes;
+        responseBytes += bytes;
+    }
+
+    /** The sum of all charges. */
+    long responseBytes() {
+        return responseBytes;
+    }
+
+    long usedBytes() {
+        return responseBytes + shared.heapBytes() + events.heapBytes();
+    }
+
+    /** The use above which connections are closed. The last sixteenth is for the {@link #allowanceBytes}. */
+    long limitBytes() {
+        return 15 * sixteenth();
+    }
+
+    /** The output that each connection may have without being counted and without waiting. */
+    long allowanceBytes() {
+        return Math.max(MIN_ALLOWANCE_BYTES, sixteenth() / Math.max(1, connections));
+    }
+
+    long maxResponseBytes() {
+        return ledger.maxResponseBytes();
+    }
+
+    /**
+     * The memory that must be freed before output of this size can be built; 0 or less if it fits. It must leave room for smaller responses,
+     * and for what cannot wait: events, and data that the tree drops.
+     */
+    long missingBytes(long bytes) {
+        long wanted = Math.min(bytes, maxResponseBytes());
+        long held = responseBytes + shared.heapBytes() + ledger.hostOutputBytes();
+        // Queued events are freed only by sending them, so they must not keep all output waiting.
+        long queued = wanted > 4 * sixteenth() ? events.heapBytes() : Math.min(events.heapBytes(), 7 * sixteenth());
+        return held + queued + wanted + Math.min(wanted, sixteenth()) - 13 * sixteenth();
+    }
+
+    /** The heap that the responses of {@code link} hold, with their part of what they share. */
+    long responseBytesOf(ClientConnection link) {
+        long bytes = link.responseBytes + shareBytes(link.sentPins) + shareBytes(link.awaitedPins);
+        for (Unsent unsent : link.unsent) {
+            bytes += unsent instanceof UnsentReply reply ? shareBytes(reply.pins) : 0;
+        }
+        return bytes;
+    }
+
+    private static long shareBytes(List<SharedBuffers.Pin> pins) {
+        return pins.stream().mapToLong(SharedBuffers.Pin::shareBytes).sum();
+    }
+
+    private long sixteenth() {
+        return ledger.limitBytes(HeapLedger.Buffer.OUTPUT) / 16;
+    }
+}

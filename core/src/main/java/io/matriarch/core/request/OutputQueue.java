@@ -1,0 +1,118 @@
+package io.matriarch.core.request;
+
+import io.matriarch.core.port.Now;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections whose next output waits for memory or for a view of the tree. The order is fair queuing: a small response passes a large
+ * one, but only until the small ones together have had as much.
+ *
+ * <p>An <i>urgent</i> waiter blocks those after it, and slow readers are closed to make room for it. A waiter is <i>patient</i> instead for a
+ * while if it is a slow reader itself, or if no room could be made. It then takes only memory that no other connection wants.
+ */
+final class OutputQueue {
+    /** The time after which slow readers are closed for the first urgent waiter. */
+    private static final int OVERDUE_MILLIS = 300;
+
+    private static final int URGENT_MILLIS = 1200;
+    private static final int PATIENT_MILLIS = 5000;
+
+    private final NavigableSet<Waiter> urgent = new TreeSet<>(Waiter.ORDER);
+    private final NavigableSet<Waiter> patient = new TreeSet<>(Waiter.ORDER);
+
+    /** The weight that each waiter would have received by now if all were served at once. */
+    private long virtualTime;
+
+    static final class Waiter {
+        private static final Comparator<Waiter> ORDER = Comparator.<Waiter>comparingLong(waiter -> waiter.finish)
+                .thenComparingLong(waiter -> waiter.link.id.value());
+
+        final ClientConnection link;
+        final ReadCost cost;
+        private final long finish;
+
+        /** When a scan first saw it in its current queue, and at the head of the urgent one. */
+        private @Nullable Now queuedSince;
+
+        private @Nullable Now firstSince;
+
+        private Waiter(ClientConnection link, ReadCost cost, long finish) {
+            this.link = link;
+            this.cost = cost;
+            this.finish = finish;
+        }
+    }
+
+    boolean isEmpty() {
+        return urgent.isEmpty() && patient.isEmpty();
+    }
+
+    /** Returns whether the output may be built now. If not, queues the connection. */
+    boolean admit(ClientConnection link, ReadCost cost, boolean fits) {
+        long finish = virtualTime + cost.weight();
+        if (fits && (urgent.isEmpty() || (!link.isSlowReader && finish < urgent.first().finish))) {
+            served(cost);
+            return true;
+        }
+        link.waiter = new Waiter(link, cost, finish);
+        (link.isSlowReader ? patient : urgent).add(link.waiter);
+        return false;
+    }
+
+    /** Returns the waiter that is next, or null if there is none. */
+    @Nullable
+    Waiter first() {
+        return isEmpty() ? null : (urgent.isEmpty() ? patient : urgent).first();
+    }
+
+    void served(ReadCost cost) {
+        virtualTime = isEmpty() ? 0 : virtualTime + cost.weight() / (urgent.size() + 1);
+    }
+
+    void remove(ClientConnection link) {
+        if (link.waiter != null) {
+            urgent.remove(link.waiter);
+            patient.remove(link.waiter);
+            link.waiter = null;
+        }
+    }
+
+    /** Moves waiters between the queues as their time runs out. */
+    void scan(Now now) {
+        for (Waiter waiter : List.copyOf(patient)) {
+            if (queuedMillis(now, waiter) >= PATIENT_MILLIS) {
+                move(waiter, patient, urgent);
+            }
+        }
+        urgent.forEach(waiter -> queuedMillis(now, waiter));
+        if (!urgent.isEmpty()) {
+            Waiter first = urgent.first();
+            first.firstSince = first.firstSince == null ? now : first.firstSince;
+            if (now.millisSince(first.firstSince.nanos()) >= URGENT_MILLIS) {
+                move(first, urgent, patient);
+            }
+        }
+    }
+
+    /** Returns the first waiter if room must be made for it now, and otherwise null. */
+    @Nullable
+    Waiter overdue(Now now) {
+        return !urgent.isEmpty() && queuedMillis(now, urgent.first()) >= OVERDUE_MILLIS ? urgent.first() : null;
+    }
+
+    private static long queuedMillis(Now now, Waiter waiter) {
+        waiter.queuedSince = waiter.queuedSince == null ? now : waiter.queuedSince;
+        return now.millisSince(waiter.queuedSince.nanos());
+    }
+
+    private void move(Waiter waiter, Set<Waiter> from, Set<Waiter> to) {
+        from.remove(waiter);
+        waiter.link.waiter = new Waiter(waiter.link, waiter.cost, virtualTime + waiter.cost.weight());
+        to.add(waiter.link.waiter);
+    }
+}
