@@ -23,7 +23,7 @@
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId></dependency>
     <!-- The version that ZooKeeper ships, so that its shell and tools parse arguments and print their usage in the same way. -->
-    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></dependency>
+    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version><scope>runtime</scope></dependency>
     <!-- Needed by ZooKeeper's snapshot and log tools, which are in the ZooKeeper jar. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version><scope>runtime</scope></dependency>

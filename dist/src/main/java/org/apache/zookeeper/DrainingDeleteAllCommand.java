@@ -2,13 +2,10 @@ package org.apache.zookeeper;
 
 import io.matriarch.cli.batch.ChildPage;
 import io.matriarch.cli.shell.ZkCliExtensions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.DefaultParser;
-import org.apache.commons.cli.Options;
-import org.apache.commons.cli.ParseException;
 import org.apache.zookeeper.cli.CliCommand;
 import org.apache.zookeeper.cli.CliException;
 import org.apache.zookeeper.cli.CliParseException;
@@ -27,13 +24,15 @@ final class DrainingDeleteAllCommand extends DeleteAllCommand {
     @Override
     public CliCommand parse(String[] words) throws CliParseException {
         super.parse(words);
-        try {
-            CommandLine line = new DefaultParser().parse(new Options().addOption("b", true, ""), words);
-            path = line.getArgs()[1];
-            batchOption = line.getOptionValue("b", "1000");
-        } catch (ParseException e) {
-            throw new CliParseException(e);
+        List<String> operands = new ArrayList<>(List.of(words));
+        batchOption = "1000";
+        int option = operands.indexOf("-b");
+        if (option > 0 && option + 1 < operands.size()) {
+            batchOption = operands.remove(option + 1);
+            operands.remove(option);
         }
+        // The superclass keeps its results private. An invalid path leaves any other syntax to it.
+        path = operands.size() == 2 ? operands.get(1) : "";
         return this;
     }
 
@@ -44,7 +43,7 @@ final class DrainingDeleteAllCommand extends DeleteAllCommand {
             batch = Integer.parseInt(batchOption);
             PathUtils.validatePath(path);
         } catch (IllegalArgumentException e) {
-            return super.exec(); // reports the error
+            return super.exec();
         }
         try {
             Optional<Set<String>> before = smallSubtree();
