@@ -124,6 +124,15 @@ public final class ClientService {
             blocked.block(block.sessionId());
         } else if (event instanceof Event.ClientEvicted evicted && connections.get(evicted.link()) != null) {
             evictions.closedByHost(now, connections.get(evicted.link()));
+        } else if (event instanceof Event.ClientDelayed delayed) {
+            delayed(now, connections.get(delayed.link()));
+        }
+    }
+
+    /** Keeps a session alive while the host does not read its requests. */
+    private void delayed(Now now, @Nullable ClientConnection link) {
+        if (link != null && serving.serves(now, link)) {
+            sessions.heardOf(now, link);
         }
     }
 

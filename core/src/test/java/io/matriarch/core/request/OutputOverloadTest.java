@@ -196,6 +196,16 @@ class OutputOverloadTest {
     }
 
     @Test
+    void aClientThatTheHostDoesNotReadIsNotSilent() {
+        TestClient silent = server.connected();
+        run(6000);
+        server.clientService.take(server.now(), new Event.ClientDelayed(owner.link));
+        run(6000);
+
+        assertThat(List.of(owner, silent)).map(this::isClosed).containsExactly(false, true);
+    }
+
+    @Test
     void acceptedWatchesSurviveAGrowingTreeAndANewcomer() {
         TestClient cache = server.connected();
         IntStream.range(0, 900).forEach(i -> cache.send(new Request.Exists("/" + LONG_NAME + i, true)));
