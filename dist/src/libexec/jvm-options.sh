@@ -100,6 +100,8 @@ set_server_options() {
     # Almost all server allocations are short-lived, so a young generation much larger than the CPU caches gains nothing. It also
     # slows failover: the kernel frees a killed process's memory (8 ms per 100 MB) before closing its sockets.
     options="-XX:+ExitOnOutOfMemoryError -XX:MaxNewSize=96m"
+    # The server is alone in this JVM, so it may compare its memory accounting with the live heap.
+    options="$options -Dmatriarch.ownsHeap=true"
     # ExitOnOutOfMemoryError alone exits with status 3, which supervisors take to mean an unusable data directory that a restart
     # cannot fix. This option follows JVMFLAGS, so that the user's own OnOutOfMemoryError command runs first.
     case " ${JVMFLAGS:-} " in

@@ -1,7 +1,11 @@
 package io.matriarch.core.database;
 
 import io.matriarch.core.port.Now;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.HeapEstimate;
+import io.matriarch.core.tree.HeapLayout;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The one account of a server's heap, from which every memory limit follows (ADR 14). <i>State</i> is the tree and the {@link Reservation}s
@@ -28,6 +32,9 @@ public final class HeapLedger {
     private final LongSupplier treeBytes;
     private final Reservation watches;
     private final Reservation connections;
+    private LongSupplier layoutBytes = () -> 0;
+    private LongSupplier sessionBytes = () -> 0;
+    private long correctionBytes;
     private long openOutputBytes;
     private long hostOutputBytes;
 
@@ -37,6 +44,47 @@ public final class HeapLedger {
         this.treeBytes = treeBytes;
         this.watches = new Reservation(this, 2 * budget.marginBytes());
         this.connections = new Reservation(this, budget.marginBytes());
+    }
+
+    /** Counts the tree and its sessions as a JVM with {@code layout} stores them. */
+    public void setLayout(HeapLayout layout, Supplier<DataTree> tree) {
+        layoutBytes = () -> tree.get().heapBytes(layout) - tree.get().heapBytes();
+        sessionBytes = () -> (long) tree.get().sessionCount() * HeapEstimate.SESSION_BYTES;
+    }
+
+    /** Converts the tree's size or limit from {@link HeapLayout#STANDARD} to bytes of this JVM. */
+    public long localBytes(long standardBytes) {
+        return standardBytes == MemoryBudget.NO_LIMIT
+                ? standardBytes
+                : Math.max(1, standardBytes + layoutBytes.getAsLong());
+    }
+
+    /** The heap use of the tree, sessions, watches, identities and connections. */
+    public long stateBytes() {
+        return treeBytes.getAsLong()
+                + layoutBytes.getAsLong()
+                + sessionBytes.getAsLong()
+                + watches.usedBytes()
+                + connections.usedBytes();
+    }
+
+    /** The live heap that nothing accounts for, according to {@link LiveHeapCheck}. It counts like state. */
+    public long correctionBytes() {
+        return correctionBytes;
+    }
+
+    void setCorrectionBytes(long bytes) {
+        correctionBytes = bytes;
+    }
+
+    /** The most that can be live if the ledger is right. It assumes that the buffers whose use it does not know are full. */
+    long explainedBytes() {
+        long bufferBytes = Math.max(budget.minBufferBytes(), budget.usableBytes() - stateBytes());
+        return MemoryBudget.BASE_BYTES
+                + stateBytes()
+                + openOutputBytes
+                + hostOutputBytes
+                + bufferBytes / 8 * (8 - Buffer.OUTPUT.eighths);
     }
 
     /** The reservation for watches and identities. */
@@ -55,17 +103,23 @@ public final class HeapLedger {
         connections.tick(now);
     }
 
-    /** This server's limit for the tree, without the reserve for coordination. */
+    /** This server's limit for {@link DataTree#heapBytes()}, without the reserve for coordination. */
     public long treeLimitBytes() {
-        if (budget.isTreeLimitRaised()) {
-            return budget.treeLimitBytes();
+        if (budget.treeLimitBytes() == MemoryBudget.NO_LIMIT) {
+            return MemoryBudget.NO_LIMIT;
         }
-        return Math.max(1, Math.min(budget.treeLimitBytes(), unreservedBytes()));
+        long configuredBytes = budget.treeLimitBytes() - layoutBytes.getAsLong();
+        return Math.max(1, budget.isTreeLimitRaised() ? configuredBytes : Math.min(configuredBytes, unreservedBytes()));
+    }
+
+    /** The size up to which overwrites that add no data may grow the tree. They may take a quarter of the minimum for buffers. */
+    long overwriteLimitBytes() {
+        return Math.max(treeLimitBytes(), unreservedBytes() + budget.minBufferBytes() / 4);
     }
 
     /** The current limit of one kind of buffer. */
     public long limitBytes(Buffer buffer) {
-        long leftBytes = budget.usableBytes() - treeBytes.getAsLong() - watches.usedBytes() - connections.usedBytes();
+        long leftBytes = budget.usableBytes() - stateBytes() - correctionBytes;
         return Math.max(budget.minBufferBytes() / 2, leftBytes) / 8 * buffer.eighths;
     }
 
@@ -105,6 +159,9 @@ public final class HeapLedger {
     private long unreservedBytes() {
         return budget.usableBytes()
                 - budget.minBufferBytes()
+                - layoutBytes.getAsLong()
+                - sessionBytes.getAsLong()
+                - correctionBytes
                 - budget.reserveBytes()
                 - watches.reservedBytes()
                 - connections.reservedBytes();

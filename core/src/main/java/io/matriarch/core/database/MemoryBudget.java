@@ -16,6 +16,10 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     public static final MemoryBudget UNLIMITED = new MemoryBudget(NO_LIMIT, NO_LIMIT);
 
     private static final long MAX_BUFFER_BYTES = 64L << 20;
+
+    /** The live heap of an idle server. */
+    static final long BASE_BYTES = 9L << 20;
+
     private static final int HEAP_BYTES_PER_SESSION = 4096;
     private static final int HEAP_BYTES_PER_HANDSHAKE = 512 << 10;
 
@@ -34,7 +38,7 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
 
     /** The heap without what the JVM and an idle server need, and without the free space that garbage collection needs. */
     public long usableBytes() {
-        return heapBytes - Math.min(heapBytes / 3, (9L << 20) + heapBytes / 20);
+        return heapBytes - Math.min(heapBytes / 3, BASE_BYTES + heapBytes / 20);
     }
 
     /** The part of {@link #usableBytes} that state may never take from the buffers. */
@@ -54,7 +58,9 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
 
     /** Whether the operator allows the tree more than the default, so that nothing else lowers its limit. */
     boolean isTreeLimitRaised() {
-        return treeLimitBytes > heapBytes / 100 * DEFAULT_TREE_PERCENT;
+        long defaultBytes = heapBytes / 100 * DEFAULT_TREE_PERCENT;
+        long roomBytes = usableBytes() - minBufferBytes() - reserveBytes() - 3 * marginBytes();
+        return treeLimitBytes != defaultBytes && treeLimitBytes > Math.min(defaultBytes, roomBytes);
     }
 
     /** Whether the heap size is known. */

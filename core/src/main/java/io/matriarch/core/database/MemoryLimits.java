@@ -3,10 +3,13 @@ package io.matriarch.core.database;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,31 +19,35 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLimits {
     public static final int WARNING_PERCENT = 80;
     private static final int RECOVERY_PERCENT = 75;
-    private static final long REPEAT_MILLIS = 60_000;
 
     /** The limits of other servers are kept, in case they become members, until there are this many. */
     private static final int MAX_REPORTED = 1024;
+
+    private static final long MIN_RESERVE_BYTES = 512 << 10;
 
     /** Why a leader rejects a request. */
     public enum Shortage {
         TREE,
         PROPOSALS,
+        MULTI,
         SESSIONS
     }
 
     private final MemoryBudget budget;
     private final HeapLedger ledger;
     private final Map<Long, Long> reported = new TreeMap<>();
-    private final long[] rejected = new long[Shortage.values().length];
-    private final long[] warnedWallMillis = new long[Shortage.values().length];
-    private long treeLimitBytes;
+    private final List<RejectionLog> rejections =
+            Stream.generate(RejectionLog::new).limit(Shortage.values().length).toList();
+
+    /** The smallest limit of the other members. */
+    private long memberLimitBytes = MemoryBudget.NO_LIMIT;
+
     private @Nullable ServerId limitedBy;
     private boolean isNearLimit;
 
     public MemoryLimits(MemoryBudget budget, LongSupplier treeBytes) {
         this.ledger = new HeapLedger(budget, treeBytes);
         this.budget = budget;
-        this.treeLimitBytes = budget.treeLimitBytes();
     }
 
     public HeapLedger ledger() {
@@ -53,12 +60,29 @@ public final class MemoryLimits {
 
     /** The limit in effect: on a leader the smallest of all members, otherwise this server's own. */
     public long treeLimitBytes() {
-        return treeLimitBytes;
+        return Math.min(memberLimitBytes, ledger.treeLimitBytes());
+    }
+
+    /** The room for coordination in a full tree. */
+    public long reserveBytes() {
+        // The heap of another member is not known. Its limit may be low only because it has many watches.
+        return Math.min(budget.reserveBytes(), Math.max(MIN_RESERVE_BYTES, scaled(budget.reserveBytes())));
+    }
+
+    /** The size up to which overwrites that add no data may grow the tree. The first change of a small znode takes memory. */
+    public long overwriteLimitBytes() {
+        return scaled(ledger.overwriteLimitBytes());
+    }
+
+    /** Scales a size of this server to the smallest member. */
+    private long scaled(long bytes) {
+        long ownBytes = Math.min(ledger.treeLimitBytes(), budget.heapBytes());
+        return memberLimitBytes >= ownBytes ? bytes : (long) ((double) bytes * memberLimitBytes / ownBytes);
     }
 
     /** The number of requests that this server has rejected as a leader since it started. */
     public long rejected(Shortage shortage) {
-        return rejected[shortage.ordinal()];
+        return rejections.get(shortage.ordinal()).count();
     }
 
     /** Records the limit of a member. It takes effect with {@link #applyMembers}. */
@@ -73,8 +97,8 @@ public final class MemoryLimits {
             reported.keySet().removeIf(id -> !isMember.test(new ServerId(id)));
         }
         reported.forEach((id, limitBytes) -> {
-            if (limitBytes < treeLimitBytes && isMember.test(new ServerId(id))) {
-                treeLimitBytes = limitBytes;
+            if (limitBytes < memberLimitBytes && isMember.test(new ServerId(id))) {
+                memberLimitBytes = limitBytes;
                 limitedBy = new ServerId(id);
             }
         });
@@ -82,15 +106,15 @@ public final class MemoryLimits {
 
     /** Applies only this server's limit. */
     public void applyOwn() {
-        treeLimitBytes = budget.treeLimitBytes();
+        memberLimitBytes = MemoryBudget.NO_LIMIT;
         limitedBy = null;
     }
 
     /** Warns once when the tree passes {@value #WARNING_PERCENT} % of the limit, and again only after it has shrunk. */
     public void check(long treeBytes, EffectSink out) {
         if (isNearLimit) {
-            isNearLimit = treeBytes >= treeLimitBytes / 100 * RECOVERY_PERCENT;
-        } else if (treeBytes >= treeLimitBytes / 100 * WARNING_PERCENT) {
+            isNearLimit = ledger.localBytes(treeBytes) >= ledger.localBytes(treeLimitBytes()) / 100 * RECOVERY_PERCENT;
+        } else if (ledger.localBytes(treeBytes) >= ledger.localBytes(treeLimitBytes()) / 100 * WARNING_PERCENT) {
             isNearLimit = true;
             warn(out, nearLimit(treeBytes));
         }
@@ -105,31 +129,44 @@ public final class MemoryLimits {
         return usage(treeBytes) + ". At the limit, the leader rejects writes that grow the tree. " + remedy();
     }
 
-    /** Counts a rejected request. Warns at most once a minute for each kind of shortage. */
-    public void reject(Shortage shortage, long treeBytes, long wallMillis, EffectSink out) {
-        int kind = shortage.ordinal();
-        if (rejected[kind]++ > 0 && Math.abs(wallMillis - warnedWallMillis[kind]) < REPEAT_MILLIS) {
+    /**
+     * Counts a rejected request, and logs it unless the rate limit of {@link RejectionLog} applies.
+     *
+     * @param details names the client, the request and the limit
+     */
+    public void reject(
+            Shortage shortage,
+            long sessionId,
+            Supplier<String> details,
+            long treeBytes,
+            long wallMillis,
+            EffectSink out) {
+        RejectionLog log = rejections.get(shortage.ordinal());
+        // Every attempt to open a session has a new id.
+        if (!log.add(shortage == Shortage.SESSIONS ? 0 : sessionId, wallMillis)) {
             return;
         }
-        warnedWallMillis[kind] = wallMillis;
         String text =
                 switch (shortage) {
                     case TREE ->
                         "Rejecting writes that grow the tree with BadArguments. " + usage(treeBytes) + ". " + remedy();
                     case PROPOSALS ->
-                        "Rejecting writes with OperationTimeout: uncommitted proposals use more than "
-                                + size(budget.proposalBytes())
+                        "Rejecting writes with OperationTimeout: uncommitted proposals use more than their share"
                                 + " of heap. Check the disks and the network, or raise -Xmx.";
+                    case MULTI ->
+                        "Rejecting a multi with BadArguments: the free heap is too small. Split it, or raise -Xmx.";
                     case SESSIONS ->
                         "Rejecting new sessions: the heap allows " + budget.maxSessions()
                                 + ". Look for a client that leaks sessions, or raise -Xmx.";
                 };
-        warn(out, text);
+        warn(out, text + " Rejected " + details.get() + " (" + log.count() + " rejected since the start).");
     }
 
     private String usage(long treeBytes) {
-        return "The tree uses about " + size(treeBytes) + " of heap, " + 100 * treeBytes / treeLimitBytes + " % of the "
-                + size(treeLimitBytes) + " limit of " + limitingServer();
+        long usedBytes = ledger.localBytes(treeBytes);
+        long limitBytes = ledger.localBytes(treeLimitBytes());
+        return "The tree uses about " + size(usedBytes) + " of heap, " + 100 * usedBytes / limitBytes + " % of the "
+                + size(limitBytes) + " limit of " + limitingServer();
     }
 
     private String remedy() {
@@ -137,10 +174,11 @@ public final class MemoryLimits {
     }
 
     private String limitingServer() {
-        return limitedBy == null ? "this server" : "server " + limitedBy;
+        return memberLimitBytes >= ledger.treeLimitBytes() ? "this server" : "server " + limitedBy;
     }
 
-    private static String size(long bytes) {
+    /** Formats a size for a log line. */
+    public static String size(long bytes) {
         return bytes >= 10L << 20 ? (bytes >> 20) + " MB" : (bytes >> 10) + " KB";
     }
 

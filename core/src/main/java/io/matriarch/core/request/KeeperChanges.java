@@ -35,6 +35,7 @@ final class KeeperChanges {
     private final AccessControl access;
     private final TxnLimit limit;
     private final RemovalLimits removalLimits;
+    private final long maxRemovals;
     private final Call call;
 
     /** The deletes that precede the part with the same index. */
@@ -50,12 +51,14 @@ final class KeeperChanges {
             AccessControl access,
             TxnLimit limit,
             RemovalLimits removalLimits,
+            long maxRemovals,
             Call call) {
         this.pending = pending;
         this.znodes = znodes;
         this.access = access;
         this.limit = limit;
         this.removalLimits = removalLimits;
+        this.maxRemovals = maxRemovals;
         this.call = call;
     }
 
@@ -145,8 +148,9 @@ final class KeeperChanges {
         if (root == null) {
             return refused == ErrorCode.OK || refused == ErrorCode.NO_NODE ? unchanged(request) : failed(refused);
         }
-        long maxZnodes =
-                Math.min(request.limit(), removalLimits.maxZnodes(call.sessionId(), call.wallMillis()) - removedZnodes);
+        long maxZnodes = Math.min(
+                request.limit(),
+                Math.min(maxRemovals, removalLimits.maxZnodes(call.sessionId(), call.wallMillis())) - removedZnodes);
         List<PendingNode> subtree = new ArrayList<>(List.of(root));
         long bytes = usedBytes + Integer.BYTES + delete(root).sizeBytes();
         for (int i = 0; i < subtree.size(); i++) {
@@ -156,6 +160,7 @@ final class KeeperChanges {
             }
             // The lower bound of the children's size keeps a long path from being copied thousands of times.
             if (subtree.size() + node.childCount > maxZnodes
+                    || limit.isExceededBy(pending.appliedNamesBytes(node) / 2)
                     || limit.isExceededBy(bytes + removalBytes + (long) node.childCount * node.path.length())) {
                 return failed(ErrorCode.NOT_EMPTY);
             }

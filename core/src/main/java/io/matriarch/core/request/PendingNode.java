@@ -41,6 +41,9 @@ final class PendingNode {
     @Nullable
     PendingNode before;
 
+    /** The position among the changes of its transaction. */
+    int position;
+
     /** The digest, computed when the znode is added to the pending tree; 0 if the znode does not exist. */
     long digest;
 
@@ -145,21 +148,48 @@ final class PendingNode {
 
     /** Applies the deletion of a child. */
     void uncountChild() {
-        childCount--;
-        pzxid = Math.max(pzxid, zxid);
+        uncountChildren(1, zxid);
+    }
+
+    /** Applies the deletion of {@code count} children, the last of them by transaction {@code byZxid}. */
+    void uncountChildren(int count, long byZxid) {
+        childCount -= count;
+        pzxid = Math.max(pzxid, byZxid);
     }
 
     /** The estimated heap use without the ACL; 0 if the znode does not exist. */
     long heapBytes() {
-        return exists ? HeapEstimate.ofZnode(path, data, owner != 0) : 0;
+        return exists ? HeapEstimate.ofZnode(path, data, owner != 0, isModified()) : 0;
+    }
+
+    /** The memory that any change of this znode takes because it is the first. */
+    long firstChangeBytes() {
+        return isModified() ? 0 : HeapEstimate.ofZnode(path, data, owner != 0, true) - heapBytes();
+    }
+
+    private boolean isModified() {
+        return (version | aversion | createdChildren | childCount) != 0;
+    }
+
+    int dataLength() {
+        return data == null ? 0 : data.length();
     }
 
     /** Returns the stat that clients will see. */
     Stat stat() {
-        int dataLength = data == null ? 0 : data.length();
         int cversion = 2 * createdChildren - childCount;
         return new Stat(
-                czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, dataLength, childCount, pzxid);
+                czxid,
+                mzxid,
+                ctime,
+                mtime,
+                version,
+                cversion,
+                aversion,
+                ephemeralOwner,
+                dataLength(),
+                childCount,
+                pzxid);
     }
 
     /** Whether this is a state of {@code applied}, and not of a later znode with the same path. */

@@ -9,7 +9,6 @@ import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +30,8 @@ final class PendingTree {
     /** The ephemeral znodes in {@link #kept} by their session, oldest first. */
     private final Map<Long, ArrayDeque<PendingNode>> keptByOwner = new HashMap<>();
 
-    /**
-     * The zxid of each pending closeSession, oldest first. The applied ephemeral znodes of these sessions count as deleted without an
-     * entry in {@link #changed}, because a session may have very many.
-     */
-    private final Map<Long, Long> closing = new LinkedHashMap<>();
+    /** Applies to the znodes that are not in {@link #changed}. */
+    private final PendingCloses closing = new PendingCloses();
 
     /** The changed paths by their parent's path. Built on demand by {@link #children}, and dropped after each transaction. */
     private @Nullable Map<String, Set<String>> changedByParent;
@@ -46,7 +42,7 @@ final class PendingTree {
     private final @Nullable NodeDigest digests;
     private long digest;
     private long digestBefore;
-    private long growthBytes;
+    private final TreeGrowth growth = new TreeGrowth();
 
     /** Creates an empty overlay. {@link #digest} is maintained only if {@code isDigesting} is true. */
     PendingTree(DataTree tree, boolean isDigesting) {
@@ -69,7 +65,7 @@ final class PendingTree {
             return node.exists ? node : null;
         }
         Znode applied = remaining(key);
-        return applied == null ? null : PendingNode.of(key, applied);
+        return applied == null ? null : closing.stateOf(key, applied);
     }
 
     /** Returns the applied znode, unless a pending closeSession deletes it. */
@@ -79,7 +75,7 @@ final class PendingTree {
     }
 
     private boolean isClosing(Znode node) {
-        return !closing.isEmpty() && closing.containsKey(node.ephemeralOwner());
+        return closing.contains(node.ephemeralOwner());
     }
 
     /** Returns the children that {@code parent}, which is not the root, will have. */
@@ -94,7 +90,7 @@ final class PendingTree {
             applied.forEachChild(child -> {
                 String path = prefix.concat(child.name());
                 if (!changed.containsKey(path) && !isClosing(child)) {
-                    children.add(PendingNode.of(path, child));
+                    children.add(closing.stateOf(path, child));
                 }
             });
         }
@@ -126,9 +122,7 @@ final class PendingTree {
     }
 
     void put(PendingNode node) {
-        PendingNode before = changed.put(node.path, node);
-        node.before = before;
-        current.add(node);
+        PendingNode before = replace(node);
         if (digests != null) {
             digest -= before != null ? before.digest : appliedDigest(digests, node.path);
             node.digest = node.exists ? digests.of(node.record()) : 0;
@@ -138,26 +132,43 @@ final class PendingTree {
 
     /** Like a {@link #put} of the tombstone of {@code node}, which must be the current state. This saves a lookup in the applied tree. */
     void delete(PendingNode node, long zxid) {
-        PendingNode gone = node.deleted(zxid);
-        gone.before = changed.put(node.path, gone);
-        current.add(gone);
-        growthBytes -= node.heapBytes();
+        replace(node.deleted(zxid));
+        growth.deleted(node.heapBytes());
         digest -= digests == null ? 0 : digests.of(node.record());
+    }
+
+    /** Returns the previous pending state. A transaction keeps only its last state of each znode, such as the parent of many creates. */
+    private @Nullable PendingNode replace(PendingNode node) {
+        PendingNode before = changed.put(node.path, node);
+        if (before != null && before.zxid == node.zxid) {
+            node.before = before.before;
+            node.position = before.position;
+            current.set(node.position, node);
+        } else {
+            node.before = before;
+            node.position = current.size();
+            current.add(node);
+        }
+        return before;
     }
 
     private long appliedDigest(NodeDigest of, String path) {
         Znode applied = remaining(path);
-        return applied == null ? 0 : of.of(applied, path);
+        if (applied == null) {
+            return 0;
+        }
+        return closing.affects(applied) ? of.of(closing.stateOf(path, applied).record()) : of.of(applied, path);
     }
 
-    /** Records a change of the tree's estimated heap use. */
-    void grow(long bytes) {
-        growthBytes += bytes;
+    /** The size of the applied names that {@link #children} would copy. */
+    long appliedNamesBytes(PendingNode parent) {
+        Znode applied = parent.childCount == 0 ? null : tree.find(parent.path);
+        return applied == null || !parent.isStateOf(applied) ? 0 : tree.childNamesBytes(applied);
     }
 
-    /** The change of the tree's estimated heap use since {@link #begin}. */
-    long growthBytes() {
-        return growthBytes;
+    /** The change of the tree's heap use since {@link #begin}. */
+    TreeGrowth growth() {
+        return growth;
     }
 
     /** The number of znode changes since {@link #begin}. */
@@ -176,8 +187,10 @@ final class PendingTree {
     }
 
     void begin() {
+        // Children must not be subtracted twice if the tree is ahead of the calls to applied.
+        closing.applied(tree.lastApplied().value());
         current.clear();
-        growthBytes = 0;
+        growth.reset();
         digestBefore = digest;
     }
 
@@ -206,7 +219,7 @@ final class PendingTree {
         }
         current.clear();
         digest = digestBefore;
-        growthBytes = 0;
+        growth.reset();
     }
 
     /** Drops the changes up to {@code zxid}, which the tree has now applied. */
@@ -222,9 +235,7 @@ final class PendingTree {
                 }
             }
         }
-        while (!closing.isEmpty() && closing.values().iterator().next() <= zxid.value()) {
-            closing.remove(closing.keySet().iterator().next());
-        }
+        closing.applied(zxid.value());
     }
 
     /** Returns the owners of the ephemeral znodes in the overlay, in ascending order. */
@@ -239,7 +250,7 @@ final class PendingTree {
     /** Deletes the session's ephemeral znodes, including pending ones, and returns their paths. This cannot be undone. */
     List<String> closeSession(long sessionId, long zxid) {
         List<String> paths = new ArrayList<>();
-        boolean isFirst = sessionId != 0 && !closing.containsKey(sessionId);
+        boolean isFirst = sessionId != 0 && !closing.contains(sessionId);
         List<Znode> applied = isFirst ? tree.ephemeralNodes(sessionId) : List.of();
         boolean hasChanges = !changed.isEmpty();
         for (Znode node : applied) {
@@ -249,14 +260,14 @@ final class PendingTree {
             } else {
                 paths.add(path);
                 digest -= digests == null ? 0 : digests.of(node, path);
-                growthBytes -= HeapEstimate.ofZnode(path, node);
+                growth.deleted(HeapEstimate.ofZnode(path, node));
             }
         }
         for (PendingNode node : keptByOwner.getOrDefault(sessionId, NONE)) {
             deleteChanged(node.path, sessionId, zxid, paths);
         }
         if (isFirst) {
-            closing.put(sessionId, zxid);
+            closing.add(sessionId, zxid);
         }
         uncountChildren(paths, zxid);
         return paths;
@@ -275,16 +286,29 @@ final class PendingTree {
         int at = 0;
         while (at < paths.size()) {
             String prefix = paths.get(at).substring(0, paths.get(at).lastIndexOf('/') + 1);
-            PendingNode parent = find(prefix.substring(0, prefix.length() - 1));
-            PendingNode after = parent == null ? null : parent.changed(zxid);
-            for (; at < paths.size() && isChild(paths.get(at), prefix); at++) {
-                if (after != null) {
-                    after.uncountChild();
-                }
+            int first = at;
+            while (at < paths.size() && isChild(paths.get(at), prefix)) {
+                at++;
             }
-            if (after != null) {
-                put(after);
+            uncountChildren(prefix.substring(0, Math.max(1, prefix.length() - 1)), at - first, zxid);
+        }
+    }
+
+    private void uncountChildren(String path, int count, long zxid) {
+        PendingNode parent = changed.get(path);
+        Znode applied = parent == null ? remaining(path) : null;
+        if (parent != null && parent.exists) {
+            PendingNode after = parent.changed(zxid);
+            after.uncountChildren(count, zxid);
+            put(after);
+        } else if (applied != null) {
+            // The digest covers the pzxid, but not the number of children.
+            NodeDigest of = closing.hasChanged(applied) ? null : digests;
+            digest -= of == null ? 0 : appliedDigest(of, path);
+            for (int i = 0; i < count; i++) {
+                closing.uncountChild(applied);
             }
+            digest += of == null ? 0 : appliedDigest(of, path);
         }
     }
 

@@ -121,7 +121,8 @@ public final class TxnPreparation {
         if (body instanceof ErrorTxn || (body instanceof MultiTxn multi && multi.isFailed())) {
             pending.undo();
         }
-        admission.prepared(zxid.value(), pending.growthBytes(), body.sizeBytes(), pending.currentChanges());
+        admission.prepared(
+                zxid.value(), request.sessionId(), pending.growth(), body.sizeBytes(), pending.currentChanges());
         pending.keep();
         return new Txn(header(request, zxid, wallMillis, typeOf(request.opcode(), body)), body, digestAfter(body));
     }
@@ -192,7 +193,7 @@ public final class TxnPreparation {
                 : Request.decode(request.opcode(), request.body());
         Call call = new Call(request.sessionId(), request.identities(), zxid.value(), wallMillis);
         if (decoded instanceof Request.CreateSession create) {
-            int refused = admission.checkSessions((long) tree.sessionCount() + openingSessions, wallMillis);
+            int refused = admission.checkSessions((long) tree.sessionCount() + openingSessions, call);
             if (refused != ErrorCode.OK) {
                 return failed(refused);
             }
@@ -212,7 +213,7 @@ public final class TxnPreparation {
         if (!isAlive(request.sessionId()) && !mayBeLocal.test(request.sessionId())) {
             return failed(ErrorCode.SESSION_EXPIRED);
         }
-        int overloaded = admission.checkProposals(wallMillis);
+        int overloaded = admission.checkProposals(decoded, request.body().length(), call);
         if (overloaded != ErrorCode.OK) {
             return failed(overloaded);
         }
@@ -230,12 +231,12 @@ public final class TxnPreparation {
         TxnBody body = request instanceof KeeperRequest extension
                 ? keeperChanges(call).alone(extension)
                 : znodes.single(request, call);
-        int refused = admission.checkGrowth(pending.growthBytes(), call.wallMillis());
+        int refused = admission.checkGrowth(pending.growth(), call);
         return refused == ErrorCode.OK ? body : failed(refused);
     }
 
     private KeeperChanges keeperChanges(Call call) {
-        return new KeeperChanges(pending, znodes, access, limit, removalLimits, call);
+        return new KeeperChanges(pending, znodes, access, limit, removalLimits, admission.maxRemovals(), call);
     }
 
     private static boolean isPartOnly(Request request) {
@@ -285,10 +286,10 @@ public final class TxnPreparation {
             SubTxn part = new SubTxn(typeOf(op.opcode(), body), body);
             parts.add(part);
             size += part.sizeBytes();
-            firstGrowing = firstGrowing < 0 && pending.growthBytes() > 0 ? i : firstGrowing;
+            firstGrowing = firstGrowing < 0 && pending.growth().bytes() > 0 ? i : firstGrowing;
         }
         // Only the net effect counts, so that a multi can replace znodes in a full tree.
-        int refused = hasFailed ? ErrorCode.OK : admission.checkGrowth(pending.growthBytes(), call.wallMillis());
+        int refused = hasFailed ? ErrorCode.OK : admission.checkGrowth(pending.growth(), call);
         if (refused != ErrorCode.OK) {
             for (int i = firstGrowing; i < parts.size(); i++) {
                 parts.set(

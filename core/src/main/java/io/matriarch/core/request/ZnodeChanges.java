@@ -146,7 +146,7 @@ final class ZnodeChanges {
         PendingNode node = PendingNode.created(path, call.zxid, call.wallMillis, acl);
         node.own(owner(request, call));
         node.data = request.data();
-        pending.grow(node.heapBytes() + pending.costOf(acl));
+        pending.growth().created(node, parent, (request.flags() & SEQUENTIAL) != 0, pending.costOf(acl));
         pending.put(node);
         return switch (request.opcode()) {
             case OpCode.CREATE_CONTAINER -> new CreateContainerTxn(path, request.data(), acl, createdChildren);
@@ -242,7 +242,7 @@ final class ZnodeChanges {
             parentAfter.uncountChild();
             pending.put(parentAfter);
         }
-        pending.grow(-node.heapBytes());
+        pending.growth().deleted(node.heapBytes());
         pending.put(node.deleted(zxid));
     }
 
@@ -260,7 +260,7 @@ final class ZnodeChanges {
         }
         PendingNode after = node.changed(call.zxid);
         after.setData(request.data(), call.wallMillis);
-        pending.grow(after.heapBytes() - node.heapBytes());
+        pending.growth().changed(node, after, 0);
         pending.put(after);
         return new SetDataTxn(request.path(), request.data(), after.version);
     }
@@ -284,7 +284,7 @@ final class ZnodeChanges {
         PendingNode after = node.changed(call.zxid);
         after.aversion++;
         after.acl = acl;
-        pending.grow(acl.equals(node.acl) ? 0 : pending.costOf(acl) - pending.refundOf(node));
+        pending.growth().changed(node, after, acl.equals(node.acl) ? 0 : pending.costOf(acl) - pending.refundOf(node));
         pending.put(after);
         return new SetAclTxn(request.path(), acl, after.aversion);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Lookups and resizing never dereference an object with a different hash, which in a large heap would be a CPU cache miss. The table
- * never writes to the objects, which would cause work for the garbage collector. The table never shrinks.
+ * never writes to the objects, which would cause work for the garbage collector. Only {@link #trim} shrinks the table.
  */
 public final class HashSlots<T> {
     private static final int FREE = 0;
@@ -74,7 +74,14 @@ public final class HashSlots<T> {
             slots = Math.max(firstSlots, slots + slots / 3 + 1);
         }
         if (slots > hashes.length) {
-            grow(slots);
+            resize(slots);
+        }
+    }
+
+    /** Releases slots if more than half of them are free. */
+    public void trim() {
+        if (hashes.length > firstSlots && size < hashes.length / 2) {
+            resize(Math.max(firstSlots, size + size / 2 + 1));
         }
     }
 
@@ -146,7 +153,7 @@ public final class HashSlots<T> {
         values[slot] = value;
     }
 
-    private void grow(int slots) {
+    private void resize(int slots) {
         int[] oldHashes = hashes;
         @Nullable Object[] oldValues = values;
         hashes = new int[slots];

@@ -11,10 +11,8 @@ import io.matriarch.wire.txn.TxnHeader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +43,9 @@ public final class DataTree {
     private final NodeDigest digests = new NodeDigest();
     private final Ephemerals ephemerals = new Ephemerals();
     private final ListingSizes listingSizes = new ListingSizes();
-    private final Set<Znode> containers = new LinkedHashSet<>();
-    private final Set<Znode> ttlNodes = new LinkedHashSet<>();
+    private final ZnodeSet containers = new ZnodeSet();
+    private final ZnodeSet ttlNodes = new ZnodeSet();
+    private final TreeSize size = new TreeSize();
     private final List<TreeView> views = new ArrayList<>();
     private final TxnApplier applier = new TxnApplier(this);
     private final Quotas quotas = new Quotas(this);
@@ -63,7 +62,6 @@ public final class DataTree {
     private long digest;
     private long dataBytes;
     private Consumer<byte[]> releaseListener = array -> {};
-    private long znodeHeapBytes;
     private @Nullable TxnHeader lastLarge;
 
     /** Creates an empty tree at zxid 0 that contains only the reserved znodes (DISK-8). */
@@ -74,7 +72,7 @@ public final class DataTree {
     private DataTree(boolean withReserved) {
         digest = digests.of(root, "");
         dataBytes = "/".length();
-        znodeHeapBytes = HeapEstimate.ofZnode("", root);
+        size.countObjects(root, 1);
         if (withReserved) {
             addMissingReserved();
         }
@@ -245,9 +243,19 @@ public final class DataTree {
         return dataBytes;
     }
 
-    /** The {@link HeapEstimate} of all znodes and ACLs. Sessions have a limit of their own. */
+    /** The {@link HeapEstimate} of all znodes and ACLs, which is the same on every server. It does not include sessions. */
     public long heapBytes() {
-        return znodeHeapBytes + acls.heapBytes();
+        return size.standardBytes() + acls.heapBytes();
+    }
+
+    /** Like {@link #heapBytes()}, for a JVM with the given layout. */
+    public long heapBytes(HeapLayout layout) {
+        return size.bytes(layout) + acls.heapBytes() + (layout.hasCompressedReferences() ? 0 : acls.heapBytes() / 5);
+    }
+
+    /** About the part of {@link #heapBytes()} that the ephemeral znodes of a session use. */
+    public long ephemeralHeapBytes(long sessionId) {
+        return ephemerals.heapBytes(sessionId);
     }
 
     /** The number of znodes with this ACL; Long.MAX_VALUE for the open ACL, which takes no memory. */
@@ -335,12 +343,12 @@ public final class DataTree {
 
     /** Whether the tree has container or TTL znodes, which ZooKeeper 3.4 would mistake for ephemeral znodes. */
     public boolean hasNodesAbove34() {
-        return !containers.isEmpty() || !ttlNodes.isEmpty();
+        return !containers.nodes().isEmpty() || !ttlNodes.nodes().isEmpty();
     }
 
     /** Returns the containers that once had children and are now empty. The leader may propose their deletion (CLIENT-9.5). */
     public List<String> emptyContainers() {
-        return containers.stream()
+        return containers.nodes().stream()
                 .filter(node -> node.childCount() == 0 && node.createdChildren() > 0)
                 .map(Znode::path)
                 .toList();
@@ -348,7 +356,7 @@ public final class DataTree {
 
     /** Returns the containers that never had children and were last modified before {@code wallMillis}. */
     public List<String> unusedContainers(long wallMillis) {
-        return containers.stream()
+        return containers.nodes().stream()
                 .filter(node -> node.createdChildren() == 0 && node.mtime() < wallMillis)
                 .map(Znode::path)
                 .toList();
@@ -357,7 +365,7 @@ public final class DataTree {
     /** Returns the childless TTL znodes that have expired at {@code wallMillis} (CLIENT-9.5). */
     public List<String> expiredTtlNodes(long wallMillis) {
         List<String> expired = new ArrayList<>();
-        for (Znode node : ttlNodes) {
+        for (Znode node : ttlNodes.nodes()) {
             if (node.childCount() == 0 && wallMillis - node.mtime() > NodeOwner.ttlMillis(node.owner())) {
                 expired.add(node.path());
             }
@@ -444,6 +452,7 @@ public final class DataTree {
     /** Must be called before any field of a znode changes. Call {@link #afterChange} afterward. */
     void beforeChange(Znode node, String path) {
         digest -= digests.of(node, path);
+        size.countObjects(node, -1);
         saveInViews(node);
     }
 
@@ -455,14 +464,17 @@ public final class DataTree {
 
     void afterChange(Znode node, String path) {
         digest += digests.of(node, path);
+        size.countObjects(node, 1);
     }
 
     void putData(Znode node, @Nullable Bytes data) {
         dataBytes -= node.dataLength();
-        znodeHeapBytes -= HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
+        long bytesBefore = HeapEstimate.ofObjects(node);
         releaseListener.accept(node.content);
         node.content = ZnodeContent.withData(node.content, data);
-        znodeHeapBytes += HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
+        if (node.ephemeralOwner() != 0) {
+            ephemerals.resized(node, HeapEstimate.ofObjects(node) - bytesBefore);
+        }
         dataBytes += node.dataLength();
     }
 
@@ -489,12 +501,15 @@ public final class DataTree {
     /** Like {@link #attach}, but does not add the znode to the path index. */
     void link(Znode node, String path) {
         saveInViews(node.parent);
+        size.countObjects(node.parent, -1);
         node.parent.linkChild(node);
+        size.countObjects(node.parent, 1);
         node.parent.mutableDetails().childCount++;
         listingSizes.added(node.parent, node);
         dataBytes += path.length() + node.dataLength();
-        znodeHeapBytes += HeapEstimate.ofZnode(path, node);
+        size.countPath(node, path, 1);
         digest += digests.of(node, path);
+        size.countObjects(node, 1);
         for (int i = 0; i < views.size(); i++) {
             views.get(i).created(node);
         }
@@ -506,7 +521,7 @@ public final class DataTree {
         beforeChange(node, path);
         unregister(node);
         dataBytes -= path.length() + node.dataLength();
-        znodeHeapBytes -= HeapEstimate.ofZnode(path, node);
+        size.countPath(node, path, -1);
         index.remove(node, path);
         acls.release(node.aclEntry());
         saveInViews(node.parent);
@@ -536,7 +551,8 @@ public final class DataTree {
 
     void putRoot(Znode like) {
         digest -= digests.of(root, "");
-        znodeHeapBytes += HeapEstimate.ofZnode("", like) - HeapEstimate.ofZnode("", root);
+        size.countObjects(root, -1);
+        size.countObjects(like, 1);
         root.become(like);
         sequences.update(root);
         dataBytes += root.dataLength();

@@ -1,9 +1,8 @@
 package io.matriarch.core.tree;
 
 import io.matriarch.core.table.LongTable;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** The ephemeral znodes of each session, oldest first. Optimized for the common case of one znode per session, as in an election. */
 final class Ephemerals {
@@ -42,8 +41,8 @@ final class Ephemerals {
         } else {
             Several several = (Several) known;
             several.remove(node);
-            if (several.nodes.size() == 1) {
-                bySession.putLong(node.owner(), several.nodes.iterator().next());
+            if (several.set.nodes().size() == 1) {
+                bySession.putLong(node.owner(), several.set.nodes().iterator().next());
             }
         }
         count--;
@@ -65,7 +64,7 @@ final class Ephemerals {
         if (known == null) {
             return List.of();
         }
-        return known instanceof Znode one ? List.of(one) : List.copyOf(((Several) known).nodes);
+        return known instanceof Znode one ? List.of(one) : new ArrayList<>(((Several) known).set.nodes());
     }
 
     /** Returns a copy of the ids of the sessions that own ephemeral znodes. */
@@ -82,6 +81,24 @@ final class Ephemerals {
         return known instanceof Znode one ? pathBytes(one) : ((Several) known).pathsBytes;
     }
 
+    /** Returns about the heap use of the session's znodes. */
+    long heapBytes(long sessionId) {
+        Object known = bySession.get(sessionId);
+        if (known instanceof Several several) {
+            return several.objectBytes
+                    + 2 * several.pathsBytes
+                    + several.set.nodes().size() * HeapEstimate.ofPath("", true);
+        }
+        return known instanceof Znode one ? HeapEstimate.ofZnode(one.path(), one) : 0;
+    }
+
+    /** Records that the data of an ephemeral znode has grown by {@code bytes}. */
+    void resized(Znode node, long bytes) {
+        if (bySession.get(node.owner()) instanceof Several several) {
+            several.objectBytes += bytes;
+        }
+    }
+
     private static long pathBytes(Znode node) {
         long bytes = Integer.BYTES;
         for (Znode at = node; at.parent != null; at = at.parent) {
@@ -91,16 +108,19 @@ final class Ephemerals {
     }
 
     private static final class Several {
-        final Set<Znode> nodes = new LinkedHashSet<>(4);
+        final ZnodeSet set = new ZnodeSet();
+        long objectBytes;
         long pathsBytes;
 
         void add(Znode node) {
-            nodes.add(node);
+            set.add(node);
+            objectBytes += HeapEstimate.ofObjects(node);
             pathsBytes += pathBytes(node);
         }
 
         void remove(Znode node) {
-            nodes.remove(node);
+            set.remove(node);
+            objectBytes -= HeapEstimate.ofObjects(node);
             pathsBytes -= pathBytes(node);
         }
     }

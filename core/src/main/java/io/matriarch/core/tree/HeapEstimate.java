@@ -2,25 +2,31 @@ package io.matriarch.core.tree;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.disk.NodeRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Upper estimates of heap use, in bytes, on a 64-bit JVM with compressed references. They depend only on the data, so every server
- * computes the same value for the same tree.
+ * Sizes of objects in {@link HeapLayout#STANDARD}, in bytes. They depend only on the data, so every server computes the same value for the
+ * same tree.
  */
 public final class HeapEstimate {
-    /**
-     * A {@link Znode}, its slot in the index, and its {@link ZnodeDetails}. Most znodes share their details, but any write can end that, and
-     * a write that does not add data must not raise the estimate.
-     */
-    private static final int ZNODE_BYTES = 136;
+    /** A session in the tree, in the leader's expiry queue and in the table of ephemeral owners. */
+    public static final int SESSION_BYTES = 128;
 
-    /**
-     * The entry of an ephemeral, container or TTL znode in its set, and the leader's working memory when it deletes all ephemeral
-     * znodes of a session in one transaction.
-     */
-    private static final int OWNED_BYTES = 400;
+    /** A {@link Znode} (48), its slot in the index (10 to 16), and its share of {@link ListingSizes} (below 1). */
+    private static final int ZNODE_BYTES = 62;
+
+    private static final int DETAILS_BYTES = 72;
+
+    /** A znode of this size pays for its own {@link ZnodeDetails} in advance, so that overwriting it never grows the tree. */
+    private static final int PREPAID_FROM_BYTES = 1000;
+
+    /** The entry of an ephemeral, container or TTL znode in its set (48), and in the leader's lists while it is deleted. */
+    private static final int OWNED_BYTES = 80;
+
+    /** The entries of a quota's znode in {@link Quotas}, without the path. */
+    private static final int QUOTA_BYTES = 128;
 
     private static final int ACL_BYTES = 272;
     private static final int ACL_ENTRY_BYTES = 56;
@@ -32,20 +38,24 @@ public final class HeapEstimate {
     private static final int ARRAY_HEADER_BYTES = 16;
 
     /** The smallest region of the G1 collector. No object crosses the end of a region unless it has whole regions to itself. */
-    private static final int REGION_BYTES = 1 << 20;
+    static final int REGION_BYTES = 1 << 20;
 
     /** Smaller arrays waste less than 2 % of a region. */
-    private static final int SMALL_BYTES = 16 << 10;
+    static final int SMALL_BYTES = 16 << 10;
 
     private HeapEstimate() {}
 
     /** A byte array, with its share of the space that it makes unusable in a G1 region. */
     public static long ofArray(long length) {
+        return ofArray(length, REGION_BYTES);
+    }
+
+    static long ofArray(long length, long regionBytes) {
         long bytes = (ARRAY_HEADER_BYTES + length + 7) & ~7L;
-        if (bytes <= SMALL_BYTES) {
+        if (length <= SMALL_BYTES || regionBytes == 0) {
             return bytes;
         }
-        return bytes <= REGION_BYTES ? REGION_BYTES / (REGION_BYTES / bytes) : Long.highestOneBit(bytes - 1) << 1;
+        return bytes <= regionBytes ? regionBytes / (regionBytes / bytes) : (bytes + regionBytes - 1) & -regionBytes;
     }
 
     /** A string; 0 for null. */
@@ -53,28 +63,53 @@ public final class HeapEstimate {
         return text == null ? 0 : STRING_BYTES + ofArray(ZnodeContent.encodedBytes(text, 0));
     }
 
+    /** An upper bound for a znode without its ACL, if it is not known whether the znode was modified. */
+    public static long ofZnode(String path, @Nullable Bytes data, boolean isOwned) {
+        return ofZnode(path, data, isOwned, true);
+    }
+
     /**
      * A znode without its ACL.
      *
      * @param isOwned whether it is an ephemeral, container or TTL znode
+     * @param isModified whether its data, its ACL or its children have ever changed
      */
-    public static long ofZnode(String path, @Nullable Bytes data, boolean isOwned) {
-        long nameBytes = ZnodeContent.encodedBytes(path, path.lastIndexOf('/') + 1);
-        return of(path, nameBytes + (data == null ? 0 : data.length()), isOwned);
+    public static long ofZnode(String path, @Nullable Bytes data, boolean isOwned, boolean isModified) {
+        return ofObjects(ZnodeContent.lengthOf(path, data), isOwned || isModified) + ofPath(path, isOwned);
+    }
+
+    /** A znode of a snapshot without its ACL. */
+    public static long ofZnode(NodeRecord node) {
+        boolean isModified = (node.version() | node.cversion() | node.aversion()) != 0
+                || node.mzxid() != node.czxid()
+                || node.pzxid() != node.czxid()
+                || node.mtime() != node.ctime();
+        return ofZnode(node.path(), node.data(), node.ephemeralOwner() != 0, isModified);
     }
 
     /** A znode of the tree without its ACL. */
     public static long ofZnode(String path, Znode node) {
-        return of(path, ZnodeContent.nameAndDataBytes(node.content), node.owner() != 0);
+        return ofObjects(node) + ofPath(path, node.owner() != 0);
     }
 
-    /** The full paths of owned znodes count because the leader lists them all at once. */
-    private static long of(String path, long nameAndDataBytes, boolean isOwned) {
-        return ZNODE_BYTES + ofContent(nameAndDataBytes) + (isOwned ? OWNED_BYTES + ofString(path) : 0);
+    /** The part of a znode's size that writes can change. */
+    static long ofObjects(Znode node) {
+        return ofObjects(node.content.length, !node.isUntouched());
     }
 
-    static long ofContent(long nameAndDataBytes) {
-        return ofArray(ZnodeContent.LONG_HEADER_BYTES + nameAndDataBytes);
+    private static long ofObjects(long contentBytes, boolean hasDetails) {
+        return ZNODE_BYTES
+                + ofArray(contentBytes)
+                + (hasDetails || contentBytes >= PREPAID_FROM_BYTES ? DETAILS_BYTES : 0);
+    }
+
+    /**
+     * The constant part of a znode's size. All owned znodes may be deleted at once, which cannot be rejected. They therefore pay in advance
+     * for their path in the transaction and in its encoding. Their watch events take the place of the znodes themselves.
+     */
+    static long ofPath(String path, boolean isOwned) {
+        return (isOwned ? OWNED_BYTES + ofString(path) + ZnodeContent.encodedBytes(path, 0) : 0)
+                + (path.startsWith(DataTree.QUOTA) ? QUOTA_BYTES + ofString(path) : 0);
     }
 
     /** One distinct ACL, which any number of znodes share. */

@@ -80,7 +80,9 @@ final class PathIndex {
 
     void remove(Znode node, String path) {
         int hash = hash(path, path.length());
-        shards.get(shardOf(hash)).remove(hash, node);
+        HashSlots<Znode> shard = shards.get(shardOf(hash));
+        shard.remove(hash, node);
+        shard.trim();
         size--;
     }
 

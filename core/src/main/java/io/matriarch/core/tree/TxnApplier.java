@@ -18,6 +18,7 @@ import io.matriarch.wire.txn.SubTxn;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnBody;
 import io.matriarch.wire.txn.TxnHeader;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -237,23 +238,25 @@ final class TxnApplier {
         long sessionId = header.clientId();
         long zxid = header.zxid().value();
         tree.sessions.remove(sessionId);
-        List<Znode> owned = tree.releaseEphemerals(sessionId);
+        // Each znode leaves the queue when it is deleted, which frees the memory for its watch event.
+        ArrayDeque<Znode> owned = new ArrayDeque<>(tree.releaseEphemerals(sessionId));
         List<String> listed = txn.paths();
         // The transaction normally lists exactly these znodes in this order, or none. They then need no lookup.
         int done = 0;
-        for (; done < owned.size() && (listed == null || done < listed.size()); done++) {
-            Znode node = owned.get(done);
+        for (; !owned.isEmpty() && (listed == null || done < listed.size()); done++) {
+            Znode node = owned.element();
             String path = listed == null ? node.path() : listed.get(done);
             if (node.childCount() > 0 || (listed != null && !PathIndex.isPathOf(node, path, path.length()))) {
                 break;
             }
+            owned.remove();
             childDeleted(node.parent, path, zxid);
             remove(node, path, zxid, listener);
         }
         for (int i = done; listed != null && i < listed.size(); i++) {
             delete(zxid, listed.get(i), listener);
         }
-        for (Znode node : owned.subList(done, owned.size())) {
+        for (Znode node = owned.poll(); node != null; node = owned.poll()) {
             String path = node.path();
             if (tree.find(path) == node) {
                 delete(zxid, path, listener);

@@ -17,7 +17,7 @@ final class ZnodeContent {
     private static final int MARK = 0xff;
     private static final int NO_DATA = 1;
     private static final int WIDE = 2;
-    static final int LONG_HEADER_BYTES = 6;
+    private static final int LONG_HEADER_BYTES = 6;
     private static final int LENGTH_AT = 2;
 
     private ZnodeContent() {}
@@ -57,8 +57,20 @@ final class ZnodeContent {
         return changed;
     }
 
+    /** Returns the length of the array for the znode at {@code path}. */
+    static long lengthOf(String path, @Nullable Bytes data) {
+        int nameStart = path.lastIndexOf('/') + 1;
+        long nameBytes = encodedBytes(path, nameStart);
+        boolean isLong = needsLongHeader(nameBytes, nameBytes > path.length() - nameStart, data);
+        return (isLong ? LONG_HEADER_BYTES : 1) + nameBytes + (data == null ? 0 : data.length());
+    }
+
+    private static boolean needsLongHeader(long nameBytes, boolean isWide, @Nullable Bytes data) {
+        return data == null || isWide || nameBytes >= MARK;
+    }
+
     private static byte[] allocate(int nameBytes, boolean isWide, @Nullable Bytes data) {
-        boolean isLong = data == null || isWide || nameBytes >= MARK;
+        boolean isLong = needsLongHeader(nameBytes, isWide, data);
         int dataStart = (isLong ? LONG_HEADER_BYTES : 1) + nameBytes;
         byte[] content = new byte[dataStart + (data == null ? 0 : data.length())];
         if (isLong) {

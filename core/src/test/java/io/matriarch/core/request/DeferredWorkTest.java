@@ -278,10 +278,10 @@ class DeferredWorkTest {
     }
 
     @Test
-    void preparingACloseSessionChangesOnlyTheParentOfItsEphemerals() {
+    void preparingACloseSessionCopiesNoZnode() {
         start();
         quiet.send(new Request.CloseSession());
-        assertThat(server.preparation.outstandingChanges()).isEqualTo(1);
+        assertThat(server.preparation.outstandingChanges()).isZero();
         heavy.create("/wide/c5");
         heavy.send(new Request.Delete("/wide/c6", -1));
         server.settle();

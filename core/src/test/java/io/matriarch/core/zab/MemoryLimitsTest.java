@@ -3,6 +3,7 @@ package io.matriarch.core.zab;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.MemoryDisk;
@@ -55,8 +56,8 @@ class MemoryLimitsTest {
         return Stream.of(
                 Named.of("large data", i -> create("/n" + i, 10_000)),
                 Named.of("tiny znodes", i -> create("/n" + i, 0)),
-                Named.of("long names", i -> create("/" + "\u4e2d".repeat(2_000) + i, 0)),
-                Named.of("ephemerals", i -> create("/n" + i, 0, Acl.OPEN, 1)),
+                Named.of("long names", i -> create("/" + "\u4e2d".repeat(2_000) + i, 1)),
+                Named.of("large ephemerals", i -> create("/n" + i, 7_000, Acl.OPEN, 1)),
                 Named.of("distinct ACLs", i -> create("/n" + i, 0, acl(i, 1_000), 0)),
                 Named.of("setData", i -> new Request.SetData("/", bytes(5_000 * i), -1)),
                 Named.of("setACL", i -> new Request.SetAcl("/", acl(i, 1_000 * i), -1)),
@@ -97,7 +98,7 @@ class MemoryLimitsTest {
         assertThat(write(new Request.Multi(List.of(create("/new", 5_000), new Request.Delete("/n1", -1)))))
                 .isZero();
         assertThat(write(new Request.Delete("/n2", -1))).isZero();
-        assertThat(write(create("/more", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(write(create("/more", 1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(write(new Request.CloseSession())).isZero();
         assertThat(write(new Request.CreateSession(1000))).isZero();
     }
@@ -215,7 +216,8 @@ class MemoryLimitsTest {
             accepted++;
         }
 
-        assertThat(accepted * 50_000L).isBetween(BUDGET.proposalBytes() / 4, BUDGET.peerBacklogBytes());
+        long replicationBytes = limits().ledger().limitBytes(HeapLedger.Buffer.REPLICATION);
+        assertThat(accepted * 50_000L).isBetween(replicationBytes / 3, replicationBytes);
         assertThat(errorOf(propose(overwrite))).isEqualTo(ErrorCode.OPERATION_TIMEOUT);
         commit();
         assertThat(write(overwrite)).isZero();

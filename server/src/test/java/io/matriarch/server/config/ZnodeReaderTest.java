@@ -45,7 +45,7 @@ class ZnodeReaderTest {
     @Test
     void theTreeLimitIsAShareOfTheHeap() throws IOException {
         long percentBytes = Runtime.getRuntime().maxMemory() / 100;
-        assertThat(read("", Map.of()).memory().treeLimitBytes()).isEqualTo(33 * percentBytes);
+        assertThat(read("", Map.of()).memory().treeLimitBytes()).isEqualTo(71 * percentBytes);
         assertThat(read("treeHeapPercent=50", Map.of()).memory().treeLimitBytes())
                 .isEqualTo(50 * percentBytes);
         assertThat(read("treeHeapPercent=0", Map.of()).memory().treeLimitBytes())

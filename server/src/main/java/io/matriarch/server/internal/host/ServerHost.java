@@ -25,6 +25,7 @@ import io.matriarch.server.internal.disk.Scrubber;
 import io.matriarch.server.internal.disk.StorageThread;
 import io.matriarch.server.internal.log.AuditLog;
 import io.matriarch.server.internal.log.TraceLog;
+import io.matriarch.server.internal.monitoring.HeapMonitor;
 import io.matriarch.server.internal.monitoring.IntegrityMonitor;
 import io.matriarch.server.internal.monitoring.JmxBeans;
 import io.matriarch.server.internal.monitoring.ProcessInfo;
@@ -85,6 +86,7 @@ public final class ServerHost implements CoreLoop.Owner {
     private final ServerMetrics metrics;
     private final ServerWarnings warnings = new ServerWarnings();
     private final DiskSpaceMonitor diskSpace;
+    private final HeapMonitor heap;
     private final LinkTable links = new LinkTable();
     private final ClientPort clientPort;
     private final AdminServerAdapter admin;
@@ -159,6 +161,7 @@ public final class ServerHost implements CoreLoop.Owner {
         this.waiting = quorumPort == null || election == null ? null : waitWatch(quorumPort, election);
         this.admin = new AdminServerAdapter(config, coreLoop, answers, clientPort, links, waiting, this::post);
         traces.addListener(admin::traced);
+        this.heap = new HeapMonitor(transport.loop(), metrics.registry(), warnings, coreLoop::trace);
         startMonitors(transport.loop());
         traces.begin();
     }
@@ -250,6 +253,7 @@ public final class ServerHost implements CoreLoop.Owner {
         Now now = new Now(System.nanoTime(), System.currentTimeMillis());
         Peer peer =
                 new Peer(CoreSetup.peerConfig(config, members, next), recovered, now.nanos() ^ now.wallMillis(), now);
+        heap.start(peer);
         storage.start();
         if (journal != null) {
             journal.started(members, recovered);

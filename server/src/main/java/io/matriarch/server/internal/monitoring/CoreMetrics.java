@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.monitoring;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.MemoryLimits.Shortage;
@@ -141,15 +142,17 @@ final class CoreMetrics {
 
     private void memory(PeerInspection core) {
         MemoryLimits limits = core.memory();
+        HeapLedger ledger = limits.ledger();
+        ledger(ledger);
         gauge(
                 "matriarch_tree_heap_bytes",
                 "estimated heap use of the tree",
-                core.tree().heapBytes());
+                ledger.localBytes(core.tree().heapBytes()));
         if (limits.treeLimitBytes() != MemoryBudget.NO_LIMIT) {
             gauge(
                     "matriarch_tree_heap_limit_bytes",
                     "limit on the tree's heap use; on the leader, that of the smallest member",
-                    limits.treeLimitBytes());
+                    ledger.localBytes(limits.treeLimitBytes()));
         }
         counter(
                 "matriarch_tree_full_rejections",
@@ -158,11 +161,38 @@ final class CoreMetrics {
         counter(
                 "matriarch_proposal_memory_rejections",
                 "writes rejected because uncommitted proposals used too much memory",
-                limits.rejected(Shortage.PROPOSALS));
+                limits.rejected(Shortage.PROPOSALS) + limits.rejected(Shortage.MULTI));
         counter(
                 "matriarch_session_limit_rejections",
                 "sessions rejected because the session limit for this heap size was reached",
                 limits.rejected(Shortage.SESSIONS));
+    }
+
+    private void ledger(HeapLedger ledger) {
+        gauge(
+                "matriarch_heap_state_bytes",
+                "heap use of the tree, sessions, watches and connections",
+                ledger.stateBytes());
+        gauge(
+                "matriarch_heap_watches_bytes",
+                "heap use of watches and identities",
+                ledger.watches().usedBytes());
+        gauge(
+                "matriarch_heap_connections_bytes",
+                "fixed heap use of client connections",
+                ledger.connections().usedBytes());
+        gauge(
+                "matriarch_heap_output_bytes",
+                "heap use of unread responses and events",
+                ledger.openOutputBytes() + ledger.hostOutputBytes());
+        gauge(
+                "matriarch_heap_output_limit_bytes",
+                "current limit on unread responses and events",
+                ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        gauge(
+                "matriarch_heap_correction_bytes",
+                "live heap that the server cannot account for, which lowers its limits",
+                ledger.correctionBytes());
     }
 
     /** A namespace is a top-level znode. */
