@@ -112,11 +112,19 @@ public final class RawConnection implements AutoCloseable {
 
     /** Reads the next frame without allocating. Its first bytes fill {@code start}, and the rest is discarded through {@code scratch}. */
     public void readStart(byte[] start, byte[] scratch) throws IOException {
-        int left = in.readInt() - start.length;
-        in.readFully(start);
-        for (; left > 0; left -= scratch.length) {
+        if (readUpTo(start, scratch) < start.length) {
+            throw new IOException("the frame is shorter than " + start.length + " bytes");
+        }
+    }
+
+    /** Like {@link #readStart}, but the frame may be shorter than {@code start}. Returns the length of the frame. */
+    public int readUpTo(byte[] start, byte[] scratch) throws IOException {
+        int length = in.readInt();
+        in.readFully(start, 0, Math.min(length, start.length));
+        for (int left = length - start.length; left > 0; left -= scratch.length) {
             in.readFully(scratch, 0, Math.min(left, scratch.length));
         }
+        return length;
     }
 
     /** Returns the content of the next frame, or null if the server closed the connection. */

@@ -1,0 +1,62 @@
+package io.matriarch.compat.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.OpCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OverloadReportTest {
+    private static final Outcome REJECTED = Outcome.of(new RejectedException(OpCode.CREATE, ErrorCode.BAD_ARGUMENTS));
+
+    @Test
+    void aRejectionFailsOnlyWhereTheControlServes(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("results.jsonl");
+        result(Outcome.SERVED, true, 0, 0).appendTo(file);
+        SeedResult rejected = result(REJECTED, true, 0, 0);
+
+        assertThat(exitCode(rejected, SeedResult.read(file))).isEqualTo(1);
+        assertThat(exitCode(rejected, List.of(rejected))).isZero();
+        assertThat(exitCode(rejected, List.of(result(Outcome.SERVED, false, 0, 0))))
+                .isZero();
+    }
+
+    @Test
+    void aMissingOrStarvedControlDecidesNothing() {
+        SeedResult rejected = result(REJECTED, true, 0, 0);
+
+        assertThat(exitCode(rejected, List.of())).isEqualTo(3);
+        assertThat(exitCode(rejected, List.of(result(Outcome.SERVED, false, 20_000, 90))))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aLateResponseNeverPasses() {
+        assertThat(exitCode(result(Outcome.SERVED, true, 2000, 0), List.of())).isZero();
+        assertThat(exitCode(result(Outcome.SERVED, true, 2001, 0), List.of())).isEqualTo(1);
+        assertThat(exitCode(result(Outcome.SERVED, true, 3000, 50), List.of())).isEqualTo(3);
+        assertThat(exitCode(result(Outcome.SERVED, true, 5000, 50), List.of())).isEqualTo(1);
+    }
+
+    private static int exitCode(SeedResult result, List<SeedResult> controls) {
+        OverloadReport report = new OverloadReport(line -> {}, controls);
+        report.add(result);
+        return report.finish();
+    }
+
+    private static SeedResult result(Outcome outcome, boolean completedLoad, long latencyMillis, long otherCpuPercent) {
+        return new SeedResult(
+                1,
+                1,
+                Scenario.of(1).toString(),
+                completedLoad,
+                Map.of("client", outcome),
+                Map.of(),
+                new SeedResult.Timing(0, latencyMillis, "write", 0, 0, 0, otherCpuPercent));
+    }
+}
