@@ -320,6 +320,12 @@ final class Api {
         return refusal(limit.tooLarge("The request is too large: " + why.getMessage()));
     }
 
+    /** Limits each of the caches. */
+    void limitCaches(long bytes) {
+        znodes.limitCache(bytes);
+        streams.limitCache(bytes);
+    }
+
     HttpAnswer refusal(ApiException why) {
         return json(
                 why.status(), mapper.createObjectNode().put("error", why.code()).put("message", why.getMessage()));

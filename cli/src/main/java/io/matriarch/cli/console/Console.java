@@ -19,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +51,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     private final ScheduledThreadPoolExecutor clock =
             new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("matriarch-console-clock", true));
     private volatile long askedNanos = System.nanoTime();
+    private volatile LongSupplier cacheLimit = () -> 0;
 
     /**
      * Creates the console and starts polling the servers.
@@ -87,6 +89,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                 prefix.isEmpty() ? new PlaygroundRunner() : null);
         workers.allowCoreThreadTimeOut(true);
         clock.scheduleWithFixedDelay(this::tick, 0, TICK_SECONDS, TimeUnit.SECONDS);
+        clock.scheduleWithFixedDelay(this::limitCaches, 1, 1, TimeUnit.SECONDS);
         clock.scheduleWithFixedDelay(this::followElections, 1, 1, TimeUnit.SECONDS);
     }
 
@@ -103,10 +106,16 @@ public final class Console implements HttpHandler, AutoCloseable {
             return done(asset == null ? HttpAnswer.NOT_FOUND : asset);
         }
         String what = path.substring(Api.PREFIX.length());
+        cacheLimit = request.cacheLimit();
+        limitCaches();
         return api.body(what, request)
                 .thenCompose(bytes -> CompletableFuture.supplyAsync(() -> look(what, request, bytes), workers))
                 .exceptionally(this::failure)
                 .thenApply(RequestFilter::withSecurityHeaders);
+    }
+
+    private void limitCaches() {
+        api.limitCaches(cacheLimit.getAsLong());
     }
 
     private HttpAnswer look(String what, HttpRequest request, Bytes body) {

@@ -23,8 +23,8 @@ final class Feeds {
     private final SessionPool callers;
     private final @Nullable ChangeLog past;
     private final int capacity;
-    private final AtomicLong freeEventBytes =
-            new AtomicLong(Runtime.getRuntime().maxMemory() / 32);
+    private final AtomicLong freeEventBytes = new AtomicLong();
+    private final AtomicLong eventLimitBytes = new AtomicLong();
     private final Map<Key, Slot> slots = new HashMap<>();
 
     private record Key(List<Credentials> caller, String path) {}
@@ -62,6 +62,11 @@ final class Feeds {
         this.callers = callers;
         this.past = past;
         this.capacity = capacity;
+    }
+
+    /** Limits the recent events of all feeds. A feed drops its excess with its next event. Does not block. */
+    void limitCache(long bytes) {
+        freeEventBytes.addAndGet(bytes - eventLimitBytes.getAndSet(bytes));
     }
 
     /** Returns the feed of a caller and path, which stays open until {@link Slot#release}. */

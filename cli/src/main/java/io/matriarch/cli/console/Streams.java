@@ -67,6 +67,10 @@ final class Streams {
                 .with("Cache-Control", "no-store");
     }
 
+    void limitCache(long bytes) {
+        feeds.limitCache(bytes);
+    }
+
     /** Prepares a stream on a feed. */
     private interface Subscription {
         Consumer<HttpStream> prepare(Feed feed) throws ApiException;

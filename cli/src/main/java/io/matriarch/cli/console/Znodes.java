@@ -26,9 +26,6 @@ final class Znodes {
     private static final int MANY = 1000;
 
     private static final int MAX_KEPT = 4;
-    /** The names in all cached lists. The latest list is cached even if it is longer. */
-    private static final long MAX_KEPT_NAMES = Runtime.getRuntime().maxMemory() / 32 / ReadLimit.BYTES_PER_NAME;
-
     private static final String LETTERS = "rwcda";
 
     private final JsonMapper mapper = new JsonMapper();
@@ -37,6 +34,23 @@ final class Znodes {
     private record Names(long sessionId, int childrenVersion, int aclVersion, List<String> sorted) {}
 
     private final Map<String, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The limit of the names in all cached lists. Guarded by {@link #kept}. */
+    private long maxKeptNames;
+
+    /** Limits the cache. The latest list may take eight times as much, which is half of what its request could reserve. */
+    void limitCache(long bytes) {
+        synchronized (kept) {
+            maxKeptNames = bytes / ReadLimit.BYTES_PER_NAME;
+            trim();
+        }
+    }
+
+    private void trim() {
+        while (kept.size() > MAX_KEPT || keptNames() > (kept.size() > 1 ? maxKeptNames : 8 * maxKeptNames)) {
+            kept.remove(kept.keySet().iterator().next());
+        }
+    }
 
     /** Returns a znode's data, stat and ACL. */
     ObjectNode one(ZooKeeper client, String path) throws KeeperException, InterruptedException {
@@ -218,9 +232,7 @@ final class Znodes {
         if (names.size() > MANY) {
             synchronized (kept) {
                 kept.put(path, new Names(client.getSessionId(), stat.getCversion(), stat.getAversion(), names));
-                while (kept.size() > MAX_KEPT || (kept.size() > 1 && keptNames() > MAX_KEPT_NAMES)) {
-                    kept.remove(kept.keySet().iterator().next());
-                }
+                trim();
             }
         }
         return names;

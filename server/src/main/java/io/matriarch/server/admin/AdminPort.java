@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class AdminPort implements HttpHandler {
     private final HealthProbes health = new HealthProbes();
     private final DatabaseCommands databaseCommands;
     private final ConsolePage console;
+    private CompletableFuture<Boolean> lastListing = CompletableFuture.completedFuture(true);
     private volatile @Nullable AskedServer server;
 
     /** Creates the handler. Until a server is attached, probes report that it is starting. */
@@ -119,10 +121,22 @@ public final class AdminPort implements HttpHandler {
                 : Command.ask(running, now -> refusal(guard, name, request, now));
         Map<String, Object> tooLate = Command.page(
                 name, Map.of(Command.ERROR, "the server is busy and did not respond within " + TIMEOUT_SECONDS + " s"));
-        return checked.thenCompose(
-                        refusal -> refusal.map(AdminPort::done).orElseGet(() -> command.answer(name, running, request)
-                                .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER)))
-                .completeOnTimeout(json(200, tooLate), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Supplier<CompletableFuture<HttpAnswer>> run = () ->
+                command.answer(name, running, request).thenApplyAsync(page -> json(200, page), BlockingWork.WRITER);
+        HttpAnswer timedOut = json(200, tooLate);
+        return checked.thenCompose(refusal -> refusal.map(AdminPort::done)
+                        .orElseGet(() -> command.isListing() ? afterOtherListings(run, timedOut) : run.get()))
+                .completeOnTimeout(timedOut, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Builds listings one at a time, because each may take all the memory for reports. */
+    private synchronized CompletableFuture<HttpAnswer> afterOtherListings(
+            Supplier<CompletableFuture<HttpAnswer>> run, HttpAnswer timedOut) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        CompletableFuture<HttpAnswer> answer = lastListing.thenComposeAsync(
+                isDone -> System.nanoTime() - deadlineNanos < 0 ? run.get() : done(timedOut), BlockingWork.WRITER);
+        lastListing = answer.handle((built, failure) -> true);
+        return answer;
     }
 
     private static Optional<HttpAnswer> refusal(

@@ -113,6 +113,11 @@ record Command(
                 : CompletableFuture.completedFuture(notServing(requestedName)));
     }
 
+    /** Whether the response grows with the number of connections, watches or znodes. */
+    boolean isListing() {
+        return List.of("connections", "dump", "watches", "watches_by_path").contains(names.get(0));
+    }
+
     static Map<String, Object> notServing(String requestedName) {
         return page(requestedName, Map.of(ERROR, NOT_SERVING));
     }

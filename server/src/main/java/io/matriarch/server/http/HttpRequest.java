@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP request. */
@@ -118,5 +119,10 @@ public final class HttpRequest {
      */
     public void reserveMemory(long bytes) {
         reservation.add(bytes);
+    }
+
+    /** Returns the changing limit, in bytes, of a cache that a handler keeps between requests. Any thread may read it at any time. */
+    public LongSupplier cacheLimit() {
+        return reservation::cacheBytes;
     }
 }

@@ -12,11 +12,15 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Serves any number of HTTP ports on one thread. Methods may be called from any thread. */
 public final class HttpServer {
     /** At this limit, the least recently used connection is closed, so that a health check can always connect. */
     static final int MAX_CONNECTIONS = 256;
+
+    private static final int MEMORY_POLL_MILLIS = 500;
 
     private final Transport transport;
     /** The connections, least recently used first. HTTP thread only. */
@@ -45,6 +49,18 @@ public final class HttpServer {
         this.requests = new RequestBudget(requestBudgetBytes);
         this.output = new OutputBudget(outputBudgetBytes, System::nanoTime);
         this.transport = new Transport(threadName);
+    }
+
+    /** Makes the memory budgets follow the number of bytes that {@code available} reports. It is polled on the HTTP thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the budgets stay as they are if a poll fails
+    public void followMemory(Supplier<CompletableFuture<Long>> available) {
+        Runnable poll = () -> available.get().thenAccept(this::limitMemory);
+        transport.loop().scheduleWithFixedDelay(poll, 0, MEMORY_POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void limitMemory(long availableBytes) {
+        requests.setLimits(availableBytes / 4, availableBytes);
+        output.setLimit(availableBytes / 4);
     }
 
     /**

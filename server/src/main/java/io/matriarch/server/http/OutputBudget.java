@@ -17,7 +17,7 @@ final class OutputBudget {
     /** A client that leaves a write unfinished for this long counts as stalled. */
     static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final long limitBytes;
+    private long limitBytes;
     private final LongSupplier clock;
     /** The accounts above the exempt size, with the time of their last progress, oldest first. */
     private final Map<Account, Long> charged = new LinkedHashMap<>();
@@ -28,6 +28,10 @@ final class OutputBudget {
     OutputBudget(long limitBytes, LongSupplier clock) {
         this.limitBytes = limitBytes;
         this.clock = clock;
+    }
+
+    synchronized void setLimit(long bytes) {
+        limitBytes = bytes;
     }
 
     /** @param disconnect closes the connection; it runs under the budget's lock, so it must only schedule that */

@@ -5,11 +5,18 @@ final class RequestBudget {
     /** Requests up to this size always succeed. The connection limit bounds their sum. */
     static final long EXEMPT_BYTES = 64 << 10;
 
-    private final long limitBytes;
+    private long limitBytes;
+    private long maxRequestBytes = Long.MAX_VALUE;
     private long usedBytes;
 
     RequestBudget(long limitBytes) {
         this.limitBytes = limitBytes;
+    }
+
+    /** Sets the limits for all requests together, and for a request that is alone. */
+    synchronized void setLimits(long allBytes, long aloneBytes) {
+        limitBytes = allBytes;
+        maxRequestBytes = aloneBytes;
     }
 
     /** The share of one request. */
@@ -19,7 +26,7 @@ final class RequestBudget {
         private boolean isReleased;
 
         /**
-         * Adds to the share. A request that is alone may exceed the budget, so that every valid request can succeed.
+         * Adds to the share. A request that is alone may exceed the budget, as far as the heap allows.
          *
          * @throws OverloadedException if there is no room
          */
@@ -27,6 +34,9 @@ final class RequestBudget {
             synchronized (RequestBudget.this) {
                 long total = requestedBytes + bytes;
                 if (total > EXEMPT_BYTES && !isReleased) {
+                    if (total > maxRequestBytes) {
+                        throw new OverloadedException(total, maxRequestBytes);
+                    }
                     long others = usedBytes - chargedBytes;
                     if (others > 0 && others + total > limitBytes) {
                         throw new OverloadedException(limitBytes);
@@ -35,6 +45,12 @@ final class RequestBudget {
                     usedBytes = others + total;
                 }
                 requestedBytes = total;
+            }
+        }
+
+        long cacheBytes() {
+            synchronized (RequestBudget.this) {
+                return limitBytes / 4;
             }
         }
 

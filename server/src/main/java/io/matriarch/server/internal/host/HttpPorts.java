@@ -12,6 +12,7 @@ import io.matriarch.server.http.HttpPort;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.http.HttpServer;
 import io.matriarch.server.internal.monitoring.MetricsCollector;
+import io.matriarch.server.internal.monitoring.ReportLimit;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.metrics.Family;
 import io.matriarch.server.metrics.MeasuredServer;
@@ -133,6 +134,10 @@ public final class HttpPorts {
         admin.tellOf(server);
         registerPlaintextMetric(server.measured().metrics());
         measured = server.measured();
+        if (http != null) {
+            http.followMemory(
+                    () -> server.query(view -> ReportLimit.of(view.inspection()).bytes()));
+        }
     }
 
     /** Compat: like ZooKeeper's metrics provider, the metrics port serves only {@code /metrics}. */

@@ -71,7 +71,8 @@ public final class ClientReports {
         PeerInspection inspection = state.inspection();
         List<Expiry> local = inspection.clients().localExpiries();
         List<Expiry> global = inspection.expiries();
-        EphemeralList ephemerals = new EphemeralList(inspection.tree(), MAX_ENTRIES);
+        ReportLimit limit = ReportLimit.of(inspection);
+        EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
         ephemerals.copyPaths(MAX_ENTRIES);
         Lists<Long, String> owned = new Lists<>();
         ephemerals.paths().forEach((owner, paths) -> {
@@ -109,18 +110,30 @@ public final class ClientReports {
     }
 
     public static Supplier<Map<String, Object>> watches(MonitoredServer.View state, Predicate<String> isVisible) {
-        WatchList list = state.inspection().clients().watchesByConnection(MAX_ENTRIES);
-        return grouped("session_id_to_watched_paths", list, isVisible, list::sessionId, list::path);
+        ReportLimit limit = ReportLimit.of(state.inspection());
+        WatchList list = state.inspection().clients().watchesByConnection(limit.entries());
+        return grouped("session_id_to_watched_paths", list, limit, isVisible, list::sessionId, list::path);
     }
 
     public static Supplier<Map<String, Object>> watchesByPath(MonitoredServer.View state, Predicate<String> isVisible) {
-        WatchList list = state.inspection().clients().watchesByPath(MAX_ENTRIES, false);
-        return grouped("path_to_session_ids", list, isVisible, list::path, list::sessionId);
+        ReportLimit limit = ReportLimit.of(state.inspection());
+        WatchList list = state.inspection().clients().watchesByPath(limit.entries(), false);
+        return grouped("path_to_session_ids", list, limit, isVisible, list::path, list::sessionId);
     }
 
     private static <K, V> Supplier<Map<String, Object>> grouped(
-            String field, WatchList list, Predicate<String> isVisible, IntFunction<K> keys, IntFunction<V> values) {
-        boolean[] isShown = new boolean[list.size()];
+            String field,
+            WatchList list,
+            ReportLimit limit,
+            Predicate<String> isVisible,
+            IntFunction<K> keys,
+            IntFunction<V> values) {
+        int count = 0;
+        long chars = 0;
+        while (count < list.size() && chars < limit.chars()) {
+            chars += list.path(count++).length();
+        }
+        boolean[] isShown = new boolean[count];
         for (int i = 0; i < isShown.length; i++) {
             isShown[i] = isVisible.test(list.path(i));
         }
@@ -129,7 +142,7 @@ public final class ClientReports {
             for (int i = 0; i < isShown.length; i++) {
                 lists.addIf(isShown[i], keys.apply(i), values.apply(i));
             }
-            lists.leftOut += list.totals().watches() - list.size();
+            lists.leftOut += list.totals().watches() - isShown.length;
             return lists.as(field);
         };
     }

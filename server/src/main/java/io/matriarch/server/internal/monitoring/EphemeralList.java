@@ -14,12 +14,14 @@ public final class EphemeralList {
     private final Map<Long, List<String>> paths = new LinkedHashMap<>();
     private final Queue<Uncopied> uncopied = new ArrayDeque<>();
     private final int owners;
-    private final int omitted;
+    private int omitted;
+    private long freeChars;
 
     private record Uncopied(List<Znode> nodes, List<String> paths) {}
 
-    /** Selects up to {@code limit} znodes. Event loop only. */
-    public EphemeralList(DataTree tree, int limit) {
+    /** Selects up to {@code limit} znodes, whose paths may have about {@code maxChars} together. Event loop only. */
+    public EphemeralList(DataTree tree, int limit, long maxChars) {
+        this.freeChars = maxChars;
         List<Long> all = tree.ephemeralOwners();
         int count = 0;
         for (int i = 0; i < all.size() && count < limit; i++) {
@@ -37,8 +39,13 @@ public final class EphemeralList {
     public boolean copyPaths(int count) {
         for (int left = count; left > 0 && !uncopied.isEmpty(); left--) {
             Uncopied next = uncopied.element();
-            next.paths.add(next.nodes.get(next.paths.size()).path());
-            if (next.paths.size() == next.nodes.size()) {
+            if (freeChars > 0) {
+                String path = next.nodes.get(next.paths.size()).path();
+                next.paths.add(path);
+                freeChars -= path.length();
+            }
+            if (freeChars <= 0 || next.paths.size() == next.nodes.size()) {
+                omitted += next.nodes.size() - next.paths.size();
                 uncopied.remove();
             }
         }

@@ -6,6 +6,7 @@ import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.server.internal.monitoring.ConnectionStatus;
 import io.matriarch.server.internal.monitoring.EphemeralList;
+import io.matriarch.server.internal.monitoring.ReportLimit;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -31,14 +32,17 @@ final class DumpCommand {
     private final Now now;
     private final ZoneId zone;
     private final int sessionlessTimeoutMillis;
-    private final TruncatedText text = new TruncatedText();
+    private final TruncatedText text;
+    private final ReportLimit limit;
 
     /**
      * Creates the formatter.
      *
      * @param zone the time zone for dates
      */
-    DumpCommand(Now now, ZoneId zone, int sessionlessTimeoutMillis) {
+    DumpCommand(Now now, ZoneId zone, int sessionlessTimeoutMillis, ReportLimit limit) {
+        this.limit = limit;
+        this.text = new TruncatedText(limit);
         this.now = now;
         this.zone = zone;
         this.sessionlessTimeoutMillis = sessionlessTimeoutMillis;
@@ -50,7 +54,7 @@ final class DumpCommand {
         List<Expiry> global = inspection.expiries();
         Map<Long, Integer> sessions =
                 global == null ? new HashMap<>(inspection.tree().sessions()) : Map.of();
-        EphemeralList ephemerals = new EphemeralList(inspection.tree(), TruncatedText.MAX_LINES);
+        EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
         return new LongResponse(() -> ephemerals.copyPaths(WorkBudget.DEFAULT.units()), () -> {
             text.line("SessionTracker dump:");
             sessions(local, global, sessions);

@@ -7,6 +7,8 @@ import io.matriarch.server.metrics.Readings;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +16,18 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored")
 public // a caller that gets no response retries
 final class FourLetterWordHandler {
+    private static final int MAX_WAITING_LISTINGS = 256;
+
     private final ServerConfig config;
     private final WordSource source;
     private final EventLoop loop;
 
     private final FourLetterWords words;
+
+    /** Listings are built one at a time, because each may take all the memory for reports. */
+    private final Queue<Runnable> waitingListings = new ArrayDeque<>();
+
+    private boolean isListing;
 
     public FourLetterWordHandler(ServerConfig config, WordSource source, EventLoop loop) {
         this.config = config;
@@ -75,6 +84,14 @@ final class FourLetterWordHandler {
             caller.respond(source.standing(caller.connectionCount() - 1));
             return;
         }
+        if (isListing && FourLetterWords.mayBeLong(word)) {
+            if (waitingListings.size() < MAX_WAITING_LISTINGS) {
+                waitingListings.add(() -> tryHandle(word, Bytes.EMPTY, true, caller));
+            } else {
+                caller.respond(word + " is not executed because too many listings are in progress. Retry later.\n");
+            }
+            return;
+        }
         StatusSnapshot status = source.statusSnapshot();
         if (word.equals(FourLetterWords.MONITOR) && status.isAvailable()) {
             source.measured().readings().thenApply(Readings::mntr).thenAcceptAsync(caller::respond, loop);
@@ -90,12 +107,20 @@ final class FourLetterWordHandler {
         }
         LongResponse listing = words.listing(word, status, inspection, caller);
         if (listing != null) {
-            listing.send(caller, loop);
+            isListing = true;
+            listing.send(caller, loop, this::listed);
         } else if (FourLetterWords.readsDirectories(word)) {
             CompletableFuture.supplyAsync(() -> words.answer(word, status, inspection, caller))
                     .thenAcceptAsync(caller::respond, loop);
         } else {
             caller.respond(words.answer(word, status, inspection, caller));
+        }
+    }
+
+    private void listed() {
+        isListing = false;
+        while (!isListing && !waitingListings.isEmpty()) {
+            waitingListings.remove().run();
         }
     }
 

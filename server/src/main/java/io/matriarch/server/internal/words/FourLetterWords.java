@@ -14,6 +14,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.monitoring.ConnectionStatus;
 import io.matriarch.server.internal.monitoring.DataDirectories;
 import io.matriarch.server.internal.monitoring.ProcessInfo;
+import io.matriarch.server.internal.monitoring.ReportLimit;
 import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.wire.client.KeeperFlag;
 import java.time.ZoneId;
@@ -105,21 +106,27 @@ public final class FourLetterWords {
         if (core == null || !status.isAvailable()) {
             return null;
         }
+        ReportLimit limit = ReportLimit.of(core);
         if (word.equals("wchc")) {
-            WatchList watches = core.clients().watchesByConnection(TruncatedText.MAX_LINES);
-            return new LongResponse(() -> WatchCommands.byConnection(watches));
+            WatchList watches = core.clients().watchesByConnection(limit.entries());
+            return new LongResponse(() -> WatchCommands.byConnection(watches, limit));
         } else if (word.equals("wchp")) {
-            WatchList watches = core.clients().watchesByPath(TruncatedText.MAX_LINES, true);
-            return new LongResponse(() -> WatchCommands.byPath(watches));
+            WatchList watches = core.clients().watchesByPath(limit.entries(), true);
+            return new LongResponse(() -> WatchCommands.byPath(watches, limit));
         } else if (word.equals("dump")) {
             Now now = new Now(System.nanoTime(), System.currentTimeMillis());
-            return new DumpCommand(now, ZoneId.systemDefault(), config.floods().sessionlessTimeoutMillis())
+            return new DumpCommand(now, ZoneId.systemDefault(), config.floods().sessionlessTimeoutMillis(), limit)
                     .of(core, caller.connections());
         } else if ((word.equals("cons") || word.equals("stat")) && caller.connectionCount() > FEW_CONNECTIONS) {
             List<ConnectionStatus> all = caller.connections();
             return new LongResponse(() -> word.equals("cons") ? connections(all) : server(status, caller, all));
         }
         return null;
+    }
+
+    /** Whether the response may be a {@link #listing}. */
+    static boolean mayBeLong(String word) {
+        return List.of("wchc", "wchp", "dump", "cons", "stat").contains(word);
     }
 
     /** Returns the response to an allowed command. {@code core} is null before the core has started. */

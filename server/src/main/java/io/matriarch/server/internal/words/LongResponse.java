@@ -18,13 +18,15 @@ record LongResponse(BooleanSupplier copySome, Supplier<String> format) {
         this(() -> true, format);
     }
 
-    /** Builds the response and sends it. The loop polls its sockets before a scheduled task, so it serves clients between the slices. */
+    /** Builds the response, sends it and runs {@code done}. The loop serves clients between the slices. */
     @SuppressWarnings("FutureReturnValueIgnored") // a caller that gets no response retries
-    void send(WordCaller caller, ScheduledExecutorService loop) {
+    void send(WordCaller caller, ScheduledExecutorService loop, Runnable done) {
         if (copySome.getAsBoolean()) {
-            CompletableFuture.supplyAsync(format).thenAcceptAsync(caller::respond, loop);
+            CompletableFuture.supplyAsync(format)
+                    .thenAcceptAsync(caller::respond, loop)
+                    .whenCompleteAsync((sent, failure) -> done.run(), loop);
         } else {
-            loop.schedule(() -> send(caller, loop), 0, TimeUnit.NANOSECONDS);
+            loop.schedule(() -> send(caller, loop, done), 0, TimeUnit.NANOSECONDS);
         }
     }
 }

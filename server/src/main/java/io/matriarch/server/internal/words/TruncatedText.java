@@ -1,16 +1,20 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.server.internal.monitoring.ReportLimit;
+
 /**
  * Builds a response with one line per session, znode or watch, of which there may be millions. Deviation: the output is truncated, and its
  * last line gives the number of omitted lines.
  */
 final class TruncatedText {
-    /** A few megabytes, which take a fraction of a second to format. */
-    static final int MAX_LINES = 100_000;
-
+    private final ReportLimit limit;
     private final StringBuilder text = new StringBuilder();
     private int lines;
     private long leftOut;
+
+    TruncatedText(ReportLimit limit) {
+        this.limit = limit;
+    }
 
     void line(String line) {
         line("", line);
@@ -22,7 +26,7 @@ final class TruncatedText {
     }
 
     private void line(String indent, String line) {
-        if (lines < MAX_LINES) {
+        if (lines < limit.entries() && text.length() < limit.chars()) {
             lines++;
             text.append(indent).append(line).append('\n');
         } else {

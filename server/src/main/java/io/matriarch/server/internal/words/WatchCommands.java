@@ -2,6 +2,7 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.request.WatchList;
 import io.matriarch.core.watch.WatchTable;
+import io.matriarch.server.internal.monitoring.ReportLimit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -19,12 +20,12 @@ final class WatchCommands {
                 + "\n";
     }
 
-    static String byConnection(WatchList list) {
-        return grouped(list, list.totals().links(), sessionsOf(list), list::path);
+    static String byConnection(WatchList list, ReportLimit limit) {
+        return grouped(list, limit, list.totals().links(), sessionsOf(list), list::path);
     }
 
-    static String byPath(WatchList list) {
-        return grouped(list, list.totals().paths(), list::path, sessionsOf(list));
+    static String byPath(WatchList list, ReportLimit limit) {
+        return grouped(list, limit, list.totals().paths(), list::path, sessionsOf(list));
     }
 
     /** Formats each session id once. */
@@ -34,8 +35,9 @@ final class WatchCommands {
     }
 
     /** Writes a line for each run of equal keys, and an indented line for each watch. */
-    private static String grouped(WatchList list, int allGroups, IntFunction<String> keys, IntFunction<String> values) {
-        TruncatedText text = new TruncatedText();
+    private static String grouped(
+            WatchList list, ReportLimit limit, int allGroups, IntFunction<String> keys, IntFunction<String> values) {
+        TruncatedText text = new TruncatedText(limit);
         String last = null;
         int groups = 0;
         for (int i = 0; i < list.size(); i++) {

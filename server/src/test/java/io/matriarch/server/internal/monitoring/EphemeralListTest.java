@@ -30,7 +30,7 @@ class EphemeralListTest {
         for (int i = 0; i < 9; i++) {
             apply(1L + i / 3, OpCode.CREATE, new CreateTxn("/e" + i, Bytes.EMPTY, Acl.OPEN, true, -1));
         }
-        EphemeralList list = new EphemeralList(tree, 5);
+        EphemeralList list = new EphemeralList(tree, 5, Long.MAX_VALUE);
 
         assertThat(list.copyPaths(2)).isFalse();
         apply(1, OpCode.CLOSE_SESSION, new CloseSessionTxn(null));
