@@ -38,6 +38,9 @@ final class EmptyVoter {
     /** The last notification from each connected member. */
     private final Map<ServerId, Notification> heard = new TreeMap<>();
 
+    /** The incarnation of each connected server, including those that the configuration does not list yet. */
+    private final Map<ServerId, Long> incarnations = new TreeMap<>();
+
     /** The voters with data that have confirmed this incarnation as new, each with its ensemble. A restart makes them forget that. */
     private final Map<ServerId, EnsembleId> confirmations = new TreeMap<>();
 
@@ -72,11 +75,12 @@ final class EmptyVoter {
 
     /** Records a notification. Called in every role. */
     void heard(ServerId from, Notification n) {
-        if (zab.membership().lastSeen().member(from) == null && !zab.verifier().isVoter(from)) {
-            return;
+        if (isListed(from)) {
+            heard.put(from, n);
         }
-        heard.put(from, n);
         HistoryClaim.Presence presence = presenceIn(n);
+        incarnations.put(from, presence == null ? 0 : presence.incarnation());
+        // An unlisted server can join, become a voter and lose its disk before its next notification.
         if (presence == null) {
             zab.history().identity().newcomers().heardAnonymous(from);
         } else {
@@ -91,9 +95,15 @@ final class EmptyVoter {
         }
     }
 
-    /** Forgets a disconnected member. */
+    private boolean isListed(ServerId server) {
+        return zab.membership().lastSeen().member(server) != null
+                || zab.verifier().isVoter(server);
+    }
+
+    /** Forgets a disconnected server. */
     void forget(ServerId peer) {
         heard.remove(peer);
+        incarnations.remove(peer);
     }
 
     /**
@@ -109,11 +119,12 @@ final class EmptyVoter {
 
     /** This server's part of the exchange, for a notification to {@code to}. */
     HistoryClaim.Presence presenceFor(ServerId to) {
-        HistoryClaim.Presence theirs = presenceIn(heard.get(to));
+        // An unlisted server may be a voter of a configuration that this server has missed.
+        boolean isNew = isListed(to) ? zab.isNewcomer(to) : zab.isHistoryUnshared();
         return new HistoryClaim.Presence(
                 zab.isEmpty() ? incarnation : 0,
-                theirs == null ? 0 : theirs.incarnation(),
-                zab.isNewcomer(to),
+                incarnations.getOrDefault(to, 0L),
+                isNew,
                 !zab.history().tree().isBare(),
                 !zab.membership().active().isQuorum(voter -> !voter.equals(to)));
     }

@@ -13,6 +13,7 @@ import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -308,15 +309,15 @@ class EmptyVoterClausesTest {
         assertThat(one.status().integrity().isEmptyMember()).isFalse();
     }
 
-    /** An observer can be promoted to a voter later. */
+    /** Both can become voters later. */
     @ParameterizedTest
-    @CsvSource({"4, 7", "5, 0"})
-    void incarnationsAreTrackedForObserversButNotForNonMembers(long sender, long repeated) {
+    @ValueSource(longs = {4, 5})
+    void incarnationsAreRepeatedToObserversAndUnlistedServers(long sender) {
         PeerFixture one = emptyIn(PeerFixture.configuration(3, 4));
 
         one.claims(sender, PeerState.LOOKING, sender, Zxid.ZERO, empty(7, 0));
 
-        assertThat(sentTo(one, sender).heardIncarnation()).isEqualTo(repeated);
+        assertThat(sentTo(one, sender).heardIncarnation()).isEqualTo(7);
     }
 
     @ParameterizedTest
@@ -337,5 +338,56 @@ class EmptyVoterClausesTest {
         three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(7, 0));
 
         assertThat(sentTo(three, 1).isRecipientNew()).isFalse();
+    }
+
+    /** A leader that started empty, with all of its members as followers. */
+    private static PeerFixture founder(int members) {
+        PeerFixture leader = PeerFixture.reconfigurable(members, members, new MemoryDisk());
+        if (members > 1) {
+            leader.leadsWith(LongStream.range(1, members).toArray());
+        }
+        assertThat(leader.afterMillis(1).status().isServing()).isTrue();
+        return leader;
+    }
+
+    /** A server with a shared history may have missed the configuration in which the sender was a voter. */
+    @ParameterizedTest
+    @CsvSource({"1, 2, true", "1, 3, true", "2, 3, false", "3, 5, false"})
+    void unlistedServersAreConfirmedOnlyByAnUnsharedHistory(int before, int after, boolean isConfirmed) {
+        PeerFixture leader = founder(before);
+        for (long sid = before + 1L; sid <= after; sid++) {
+            leader.claims(sid, PeerState.LOOKING, sid, Zxid.ZERO, empty(100 + sid, 0));
+        }
+
+        for (long sid = before + 1L; sid <= after; sid++) {
+            assertThat(sentTo(leader, sid).heardIncarnation()).isEqualTo(100 + sid);
+            assertThat(sentTo(leader, sid).isRecipientNew()).isEqualTo(isConfirmed);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, true", "1, 3, true", "2, 3, false", "3, 5, false"})
+    void anAddedServerJoinsTheRunningMembers(int before, int after, boolean isConfirmed) {
+        PeerFixture added = new PeerFixture(after, after);
+        HistoryClaim claim = member(added, OLDER, isConfirmed);
+        for (long sid = 1; sid <= before; sid++) {
+            added.claims(sid, sid == 1 ? PeerState.LEADING : PeerState.FOLLOWING, 1, OLDER, claim);
+        }
+
+        assertThat(dialed(added)).containsExactly(1L);
+    }
+
+    /** A server that joins and is then added by reconfig sends no notification as a member until it has lost its disk. */
+    @ParameterizedTest
+    @CsvSource({"7, true", "9, false"})
+    void aFounderRemembersTheIncarnationFromBeforeAVoterWasListed(long incarnation, boolean isConfirmed) {
+        PeerFixture three = PeerFixture.reconfigurable(3, 3, new MemoryDisk());
+        three.claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(7, 0));
+        three.tellsOf(2, PeerState.LOOKING, PeerFixture.configuration(4, 4).withVersion(5));
+
+        three.forget().claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(incarnation, 0));
+
+        assertThat(sentTo(three, 4).heardIncarnation()).isEqualTo(incarnation);
+        assertThat(sentTo(three, 4).isRecipientNew()).isEqualTo(isConfirmed);
     }
 }

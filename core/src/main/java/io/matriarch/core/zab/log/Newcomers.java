@@ -13,6 +13,9 @@ import java.util.TreeSet;
  * this server was down. That is why nothing here is stored.
  */
 public final class Newcomers {
+    /** Unlisted servers are tracked too, so the configuration does not limit the number of entries. */
+    private static final int MAX_ENTRIES = 4096;
+
     /** The incarnation in which each empty voter was first heard. */
     private final Map<ServerId, Long> firstIncarnations = new TreeMap<>();
 
@@ -25,6 +28,10 @@ public final class Newcomers {
     /** Starts over, because no other server has this server's history now. */
     public void beginHistory() {
         isWitness = true;
+        clear();
+    }
+
+    private void clear() {
         firstIncarnations.clear();
         anonymous.clear();
         members.clear();
@@ -41,11 +48,21 @@ public final class Newcomers {
         if (incarnation == 0 || firstIncarnations.computeIfAbsent(voter, first -> incarnation) != incarnation) {
             members.add(voter);
         }
+        forgetIfFull();
     }
 
     /** Records a notification from a voter that does not report an incarnation. */
     public void heardAnonymous(ServerId voter) {
         anonymous.add(voter);
+        forgetIfFull();
+    }
+
+    /** Dropping single entries would make former members look new. */
+    private void forgetIfFull() {
+        if (firstIncarnations.size() + anonymous.size() + members.size() > MAX_ENTRIES) {
+            clear();
+            forget();
+        }
     }
 
     /** Records that this server has a leader, which any running voter may have joined. */

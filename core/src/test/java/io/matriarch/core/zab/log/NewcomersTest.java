@@ -33,4 +33,13 @@ class NewcomersTest {
         newcomers.serving();
         assertThat(newcomers.contains(VOTER)).isTrue();
     }
+
+    @Test
+    void tooManyServersEndAllConfirmations() {
+        newcomers.beginHistory();
+        for (long sid = 100; sid < 10_000; sid++) {
+            newcomers.heard(new ServerId(sid), 7);
+        }
+        assertThat(newcomers.contains(VOTER)).isFalse();
+    }
 }
