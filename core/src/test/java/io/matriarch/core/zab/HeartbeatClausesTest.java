@@ -239,6 +239,17 @@ class HeartbeatClausesTest {
     }
 
     @Test
+    void aLeadersOwnSlowFsyncDoesNotMakeItsFollowersLookSlow() {
+        List<ScriptedLearner> followers = hangsAlone();
+        leader.afterMillis(HEARTBEAT.maxMillis()).step(new Event.DiskProgressed());
+        followers.forEach(ScriptedLearner::echoesLast);
+        leader.afterMillis(HEARTBEAT.maxMillis());
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        leader.afterMillis(INTERVAL);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
     void aDiskThatAnswersInTimeIsNoReasonToGiveWay() {
         List<ScriptedLearner> followers = hangsAlone();
         for (int i = 0; i < 3; i++) {

@@ -113,6 +113,6 @@ final class DiskStallDetector {
     }
 
     private boolean isFaster(ActiveLearner follower, Now now) {
-        return 2 * follower.heartbeats.worstDelayNanos() < now.nanos() - sinceNanos;
+        return 2 * follower.heartbeats.worstRoundTripNanos() < now.nanos() - sinceNanos;
     }
 }

@@ -27,6 +27,9 @@ public final class LinkHeartbeats {
     private final Deque<Beat> outstanding = new ArrayDeque<>();
     private final TypicalDelay usualDelay = new TypicalDelay();
     private long worstDelayNanos;
+    /** Unlike {@code worstDelayNanos}, excludes the time for which the leader's own disk held back a heartbeat. */
+    private long worstRoundTripNanos;
+
     private boolean isBound;
     private long boundNanos;
 
@@ -36,6 +39,7 @@ public final class LinkHeartbeats {
     LinkHeartbeats(Limits limits) {
         this.limits = limits;
         this.worstDelayNanos = limits.heartbeat().maxMillis() * NANOS_PER_MILLI / MARGIN;
+        this.worstRoundTripNanos = worstDelayNanos;
     }
 
     /** The heartbeat interval, a fraction of the minimum timeout. */
@@ -62,8 +66,8 @@ public final class LinkHeartbeats {
     }
 
     /** The decaying peak round-trip time, including the learner's disk latency. */
-    long worstDelayNanos() {
-        return worstDelayNanos;
+    long worstRoundTripNanos() {
+        return worstRoundTripNanos;
     }
 
     /** The timeout that the typical latency calls for, ignoring the configured maximum. It never exceeds {@code syncLimit}. */
@@ -103,6 +107,7 @@ public final class LinkHeartbeats {
         }
         worstDelayNanos -= worstDelayNanos / FADING;
         delayed(nowNanos - first.sentNanos);
+        worstRoundTripNanos = Math.max(worstRoundTripNanos - worstRoundTripNanos / FADING, nowNanos - first.sentNanos);
         usualDelay.add(nowNanos - first.sentNanos);
         while (!outstanding.isEmpty() && outstanding.getFirst().number < number) {
             outstanding.removeFirst();
