@@ -36,6 +36,9 @@ final class PathReportingFileSystem extends ForwardingFileSystem {
     }
 
     private static IOException named(String path, IOException failure) {
+        if (failure instanceof UnsupportedVolumeException) {
+            return failure;
+        }
         return new IOException(path + ": " + (failure.getMessage() == null ? failure : failure.getMessage()), failure);
     }
 

@@ -346,7 +346,7 @@ public final class StorageLane {
         }
         try {
             work.run();
-        } catch (RenameUnsupportedException e) {
+        } catch (UnsupportedVolumeException e) {
             failure = e.getMessage();
             throw new StorageException(failure, e);
         } catch (IOException e) {

@@ -80,7 +80,7 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
             strict.rename(from, to);
         } catch (IOException e) {
             if (!OptionalOperation.REPLACING_RENAME.isUnsupported(e) || !exists(to)) {
-                throw RenameUnsupportedException.classify(from, e);
+                throw UnsupportedVolumeException.classifyRename(from, e);
             }
             replaceInTwoSteps(from, to);
             tolerate(OptionalOperation.REPLACING_RENAME, to, e);
@@ -94,7 +94,7 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
         try {
             strict.rename(to, old);
         } catch (IOException e) {
-            throw RenameUnsupportedException.classify(to, e);
+            throw UnsupportedVolumeException.classifyRename(to, e);
         }
         try {
             strict.rename(from, to);
@@ -153,7 +153,11 @@ public final class TolerantFileSystem extends ForwardingFileSystem {
 
         @Override
         public void force() throws IOException {
-            file.force();
+            try {
+                file.force();
+            } catch (IOException e) {
+                throw UnsupportedVolumeException.classifyFsync(path, e);
+            }
         }
 
         @Override

@@ -48,7 +48,7 @@ public record VolumeProbe(
                     path,
                     needsFsync);
             return new VolumeProbe(true, warnings, null);
-        } catch (RenameUnsupportedException e) {
+        } catch (UnsupportedVolumeException e) {
             return new VolumeProbe(true, warnings, e.getMessage());
         } catch (IOException e) {
             return new VolumeProbe(

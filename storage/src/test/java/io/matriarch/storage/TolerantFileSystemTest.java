@@ -81,7 +81,7 @@ class TolerantFileSystemTest {
     }
 
     @Test
-    void probe_refusesAVolumeWithoutFsyncOnlyIfTheServerNeedsIt() {
+    void volumeWithoutFsync_isNamedAsTheCauseIfTheServerNeedsIt() {
         FileSystem files = new ForwardingFileSystem(new RealFileSystem()) {
             @Override
             public WritableFile openForWriting(String path) throws IOException {
@@ -93,7 +93,13 @@ class TolerantFileSystemTest {
                 };
             }
         };
-        assertThat(VolumeProbe.of(files, home, true).failure()).contains("fsync");
+        assertThatThrownBy(() -> Histories.recover(
+                        new TolerantFileSystem(files, warnings::add), StorageOptions.in(home.toString())))
+                .hasMessageContainingAll("does not support fsync", home.toString(), "Invalid argument", "forceSync=no")
+                .hasMessageNotContainingAny("reading", "check the disk");
+        assertThat(VolumeProbe.of(files, home, true).failure())
+                .contains("does not support fsync")
+                .doesNotContain("check the disk");
         assertThat(VolumeProbe.of(files, home, false).failure()).isNull();
     }
 
