@@ -4,6 +4,7 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
@@ -154,6 +155,9 @@ public record ServerCheck(
             return ports;
         }
         would.clientAddress().ifPresent(at -> ports.add(new Port(at.toString(), "clients")));
+        would.clientTls()
+                .map(ClientTlsSettings::address)
+                .ifPresent(at -> ports.add(new Port(at.toString(), "clients, with TLS")));
         AdminSettings admin = would.admin();
         if (admin.isEnabled()) {
             ports.add(new Port(new HostPort(admin.host(), admin.port()).toString(), "admin HTTP"));

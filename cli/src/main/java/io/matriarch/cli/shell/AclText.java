@@ -14,13 +14,20 @@ import org.apache.zookeeper.data.Id;
 final class AclText {
     private static final Pattern ENTRY = Pattern.compile("([^:,]+):(.*?):([cdrwa]+)(?:,|$)");
 
+    /** Finds the start of another entry inside an id: any scheme after invalid permissions, or a built-in scheme after a separator. */
+    private static final Pattern MERGED_ENTRY =
+            Pattern.compile(":[^:,\\\\]*,[^:,=]+:|[,;]\\s*(?:world|auth|digest|ip|sasl|x509):");
+
     private AclText() {}
 
     static List<ACL> parse(String text) throws ShellException {
         List<ACL> acl = new ArrayList<>();
         Matcher entry = ENTRY.matcher(text);
         int end = 0;
-        while (end < text.length() && entry.find(end) && entry.start() == end) {
+        while (end < text.length()
+                && entry.find(end)
+                && entry.start() == end
+                && !MERGED_ENTRY.matcher(entry.group(2)).find()) {
             acl.add(new ACL(Permissions.bits(entry.group(3)), new Id(entry.group(1), entry.group(2))));
             end = entry.end();
         }

@@ -4,12 +4,15 @@ import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.regex.Pattern;
 import org.jline.reader.Completer;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
+import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,7 @@ public final class LineEditor implements AutoCloseable {
     public LineEditor(Completer completer) throws IOException {
         selectProvider();
         terminal = TerminalBuilder.builder().system(true).dumb(true).build();
-        reader = reader(terminal, completer);
+        reader = reader(terminal, completer, historyFile());
         Thread worker = Thread.currentThread();
         terminal.handle(Terminal.Signal.INT, signal -> worker.interrupt());
     }
@@ -70,7 +73,7 @@ public final class LineEditor implements AutoCloseable {
         terminal.close();
     }
 
-    private static LineReader reader(Terminal terminal, Completer completer) {
+    static LineReader reader(Terminal terminal, Completer completer, @Nullable Path history) {
         DefaultParser parser = new DefaultParser();
         LineReaderBuilder builder = LineReaderBuilder.builder()
                 .appName("matriarch")
@@ -80,9 +83,8 @@ public final class LineEditor implements AutoCloseable {
                 // Data may contain exclamation marks and backslashes.
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.CASE_INSENSITIVE, true)
-                // Keep credentials out of the history.
-                .variable(LineReader.HISTORY_IGNORE, "addauth*:ADDAUTH*: *");
-        Path history = historyFile();
+                .option(LineReader.Option.HISTORY_IGNORE_SPACE, true)
+                .history(new HistoryWithoutCredentials());
         if (history != null) {
             builder.variable(LineReader.HISTORY_FILE, history);
         }
@@ -102,6 +104,18 @@ public final class LineEditor implements AutoCloseable {
             return Files.createDirectories(directory.resolve("matriarch")).resolve("shell_history");
         } catch (IOException e) {
             return null;
+        }
+    }
+
+    /** Omits {@code addauth} in any letter case, also as one of several pasted lines. */
+    private static final class HistoryWithoutCredentials extends DefaultHistory {
+        private static final Pattern ADD_AUTH = Pattern.compile("(?im)^\\W*addauth");
+
+        @Override
+        public void add(Instant time, String line) {
+            if (!ADD_AUTH.matcher(line).find()) {
+                super.add(time, line);
+            }
         }
     }
 }

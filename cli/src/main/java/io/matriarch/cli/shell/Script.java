@@ -19,13 +19,13 @@ final class Script {
         int status = Shell.OK;
         int number = 0;
         String line = lines.readLine();
-        while (line != null && !shell.isOver()) {
+        while (line != null) {
             number++;
             String command = line.stripLeading();
             if (!command.isEmpty() && !command.startsWith("#")) {
                 int outcome = shell.execute(line, "line " + number + ": ");
                 status = status == Shell.OK ? outcome : status;
-                if (outcome != Shell.OK && !isKeepingGoing) {
+                if (shell.isOver() || (outcome != Shell.OK && !isKeepingGoing)) {
                     return status;
                 }
             }

@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.subtree.SavedZnode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -85,6 +86,10 @@ final class WriteCommands {
             if (ttlMillis >= 0 && (isEphemeral || isContainer)) {
                 throw ShellException.usage(
                         "create: a TTL (-t) requires a persistent znode and cannot be combined" + " with -e or -c");
+            }
+            if (ttlMillis == 0 || ttlMillis > SavedZnode.MAX_TTL_MILLIS) {
+                throw ShellException.usage("create: invalid TTL of " + ttlMillis + " ms for -t: expected 1 to "
+                        + SavedZnode.MAX_TTL_MILLIS + " ms");
             }
             if (ttlMillis >= 0) {
                 return isSequential ? CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL : CreateMode.PERSISTENT_WITH_TTL;

@@ -20,6 +20,9 @@ public record SavedZnode(String path, byte @Nullable [] data, List<ACL> acl, Cre
     /** The value that ZooKeeper's client expects as the TTL of other modes. */
     public static final long NO_TTL = -1;
 
+    /** ZooKeeper keeps a TTL in the low 40 bits of the znode's owner. */
+    public static final long MAX_TTL_MILLIS = (1L << 40) - 1;
+
     public SavedZnode {
         if (mode.isEphemeral() || mode.isSequential() || mode.isTTL() == (ttlMillis == NO_TTL)) {
             throw new IllegalArgumentException(path + " has mode " + mode + " and TTL " + ttlMillis);

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * unprotected znode.
  */
 public final class SubtreeReader implements Closeable {
-    /** ZooKeeper keeps a TTL in the low 40 bits of the znode's owner. */
-    private static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
     private static final String EXPECTED = "expected a file from the export command, which starts with {\"format\":\""
             + SubtreeWriter.FORMAT + "\",\"version\":1,\"root\":PATH,\"znodes\":[";
@@ -265,8 +263,8 @@ public final class SubtreeReader implements Closeable {
 
     private long ttl() throws IOException {
         long ttlMillis = number("ttlMillis");
-        if (ttlMillis < 1 || ttlMillis > MAX_TTL_MILLIS) {
-            throw invalid("invalid \"ttlMillis\" " + ttlMillis + ": expected 1 to " + MAX_TTL_MILLIS);
+        if (ttlMillis < 1 || ttlMillis > SavedZnode.MAX_TTL_MILLIS) {
+            throw invalid("invalid \"ttlMillis\" " + ttlMillis + ": expected 1 to " + SavedZnode.MAX_TTL_MILLIS);
         }
         return ttlMillis;
     }

@@ -196,4 +196,21 @@ class ServerCheckTest {
             throw e.getCause();
         }
     }
+
+    @Test
+    void theSecureClientPortIsListed() throws IOException {
+        int port = FreePorts.next();
+        Path file = save(
+                String.join(
+                        "\n",
+                        "dataDir=" + dir.resolve("data"),
+                        "admin.enableServer=false",
+                        "secureClientPort=" + port,
+                        "secureClientPortAddress=127.0.0.1",
+                        "ssl.clientAuth=none",
+                        "ssl.keyStore.location=" + Files.createFile(dir.resolve("key.pem"))),
+                StandardCharsets.UTF_8);
+        assertThat(ServerCheck.of(file).ports())
+                .containsExactly(new ServerCheck.Port("127.0.0.1:" + port, "clients, with TLS"));
+    }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
+import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jline.reader.Candidate;
+import org.jline.reader.History;
+import org.jline.reader.LineReader;
 import org.jline.reader.Parser;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.LineReaderImpl;
@@ -23,6 +27,8 @@ import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a terminal adds: completion, news between commands, no control characters. */
 @Matriarch
@@ -118,5 +124,56 @@ class ShellPartsTest {
         shell.execute("create /evil \u001b]0;owned\u0007\u009b2J");
         shell.execute("get /evil");
         assertThat(out.toString()).endsWith("\\x1b]0;owned\\x07\\x9b2J\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "auth::CDRWA,world:anyone:r",
+                "auth::,world:anyone:r",
+                "auth:cdrwa,world:anyone:r",
+                "auth::r;world:anyone:r",
+                "sasl:bob,sasl:eve:r",
+                "sasl:bob:rx,custom:eve:r",
+                "world:anyone:r,auth::all,ip:::1:r"
+            })
+    void anInvalidAclEntryIsNotMergedWithTheNext(String acl) {
+        assertThat(shell.execute("create -e /acl x " + acl)).isEqualTo(Shell.USAGE);
+        assertThat(err.toString()).contains("not a valid ACL", "cdrwa");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CN=a,OU=b", "CN=a:1,OU=b:2", "doe,john:hash=", "fe80::1/64"})
+    void anAclIdMayContainColonsAndCommas(String id) throws Exception {
+        assertThat(AclText.parse("custom:" + id + ":r,world:anyone:r"))
+                .extracting(entry -> entry.getId().getId())
+                .containsExactly(id, "anyone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "0s", "-1", "1099511627776"})
+    void aTtlOutOfRangeIsAUsageError(String ttl) {
+        assertThat(shell.execute("create -t " + ttl + " /ttl")).isEqualTo(Shell.USAGE);
+        assertThat(err.toString()).contains("-t");
+    }
+
+    @Test
+    void aScriptReadsNothingAfterQuit() throws Exception {
+        BufferedReader lines = new BufferedReader(new StringReader("quit\nunread\n"));
+        assertThat(new Script(shell, false).run(lines)).isZero();
+        assertThat(lines.readLine()).isEqualTo("unread");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"addauth", "addAuth", "ADDAUTH", "\taddauth", "'addauth'", "ls /\naddauth", " set /hidden"})
+    void credentialsStayOutOfTheHistory(String command) throws Exception {
+        try (DumbTerminal terminal = new DumbTerminal(InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
+            LineReader reader = LineEditor.reader(terminal, new Completion(session::standardClient), null);
+            History history = reader.getHistory();
+            history.attach(reader);
+            history.add(command + " digest u:secret");
+            history.add("get /addauth");
+            assertThat(history).extracting(History.Entry::line).containsExactly("get /addauth");
+        }
     }
 }
