@@ -150,7 +150,7 @@ final class MemoryChecks {
         return asEstimate(compare(
                 "a backup of this tree",
                 tree == null ? null : treeBytes,
-                each -> AdminPort.restoreLimitBytes(each.heapBytes(), treeBytes, each.treeLimitBytes()),
+                each -> AdminPort.restoreLimitBytes(each.heapBytes(), each.treeLimitBytes()),
                 ServerHeap::format,
                 Status.UNKNOWN,
                 "the admin port rejects its restore"));

@@ -12,7 +12,9 @@ import io.matriarch.wire.txn.Txn;
  */
 public final class Database {
     private final MemoryLimits memory;
+    private final ReplicationMemory replication;
     private DataTree tree;
+    private long incomingBytes;
     private Listener listener = Listener.NONE;
 
     /** Receives database changes on behalf of the client service. */
@@ -47,11 +49,21 @@ public final class Database {
 
     public Database(DataTree tree, MemoryBudget budget) {
         this.tree = tree;
-        this.memory = new MemoryLimits(budget, () -> this.tree.heapBytes());
+        this.memory = new MemoryLimits(budget, () -> this.tree.heapBytes() + incomingBytes);
+        this.replication = new ReplicationMemory(memory);
     }
 
     public MemoryLimits memory() {
         return memory;
+    }
+
+    public ReplicationMemory replication() {
+        return replication;
+    }
+
+    /** Charges the ledger for a second tree that is being built. */
+    public void setIncomingBytes(long bytes) {
+        incomingBytes = bytes;
     }
 
     /** Sets the listener, replacing the previous one. */

@@ -6,6 +6,7 @@ import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.DigestCheck;
+import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
@@ -82,12 +83,12 @@ public final class DatabaseLoader implements RecoverySink {
         }
         lastLogged = entry.zxid();
         recent.addLast(entry);
-        recentBytes += entry.payload().length();
+        recentBytes += HeapEstimate.ofArray(entry.payload().length());
         replayedCount++;
         replayedBytes += entry.payload().length();
         while (recent.size() > MAX_RECENT || recentBytes > MAX_RECENT_BYTES) {
             LogEntry oldest = recent.removeFirst();
-            recentBytes -= oldest.payload().length();
+            recentBytes -= HeapEstimate.ofArray(oldest.payload().length());
             recentBase = oldest.zxid();
         }
     }

@@ -260,7 +260,7 @@ final class DigestDispute {
         boolean isWrong = theirs != null
                 && theirs.isUpheld()
                 && history.isTrusted()
-                && !history.isReloading()
+                && !history.lacksTree()
                 && theirs.zxid().isAfter(history.base())
                 && history.tree().digestCheck().hasMatchedSince(theirs.zxid());
         if (isWrong) {

@@ -1,7 +1,9 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
@@ -13,8 +15,12 @@ import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * wins the election, sends it to the learners  find their sessions expired
  * lets the former leases run out               get new sessions afterward
  * </pre>
+ *
+ * <p>If both trees do not fit into the heap, the request's tree has only the reserved znodes, and storage copies the others. The leader
+ * then stops serving, releases its tree and loads the installed snapshot before it steps down.
  *
  * <p>Safety: the restore acts as a transaction that only this leader can have proposed, that is ordered after all others of its epoch
  * ({@link Zxid#ofRestored}), and that no client has seen. If a quorum forms without this server, the restore is discarded like any other
@@ -66,15 +75,17 @@ final class OnlineRestore {
         final long snapshotId;
         final DataTree tree;
         final FrozenTree view;
-        final boolean waitsForLeases;
+        final Event.RestoreRequested request;
+        int copiedPieces;
+        boolean isTreeGiven;
         boolean isEndGiven;
         boolean isWritten;
         boolean isInstalled;
 
-        Incoming(long snapshotId, DataTree tree, boolean waitsForLeases) {
-            this.waitsForLeases = waitsForLeases;
+        Incoming(long snapshotId, Event.RestoreRequested request) {
+            this.request = request;
             this.snapshotId = snapshotId;
-            this.tree = tree;
+            this.tree = request.tree();
             this.view = tree.freeze();
         }
     }
@@ -84,8 +95,9 @@ final class OnlineRestore {
         this.snapshots = snapshots;
     }
 
-    /** Starts restoring {@code tree} and takes ownership of it. Cancels an earlier restore that is not being installed yet. */
-    void begin(ZabRole role, DataTree tree, boolean waitsForLeases) {
+    /** Starts restoring the request's tree and takes ownership of it. Cancels an earlier restore that is not being installed yet. */
+    void begin(ZabRole role, Event.RestoreRequested request) {
+        DataTree tree = request.tree();
         abandon("a newer restore request replaced this one");
         if (installing != null || adopted != null) {
             refuse("another restore is in progress");
@@ -95,7 +107,7 @@ final class OnlineRestore {
             refuse("the snapshot contains epoch " + tree.newest().epoch() + ", and no higher epoch is available");
         } else {
             RestoredTree.expireSessions(tree);
-            write(leader, tree, waitsForLeases);
+            write(leader, request);
         }
     }
 
@@ -113,12 +125,13 @@ final class OnlineRestore {
         }
     }
 
-    private void write(Leader leader, DataTree tree, boolean waitsForLeases) {
-        if (waitsForLeases) {
+    private void write(Leader leader, Event.RestoreRequested request) {
+        DataTree tree = request.tree();
+        if (request.waitsForLeases()) {
             LeaseWait.begin(tree, leader.longestLeaseMillis());
         }
         RestoredTree.mark(tree, Zxid.ofRestored(leader.epoch()), zab.now().wallMillis());
-        Incoming next = new Incoming(zab.history().nextSnapshotId(), tree, waitsForLeases);
+        Incoming next = new Incoming(zab.history().nextSnapshotId(), request);
         incoming = next;
         writeNext(next);
     }
@@ -136,9 +149,22 @@ final class OnlineRestore {
     }
 
     private void writeNext(Incoming current) {
-        SnapshotPiece piece = current.view.next(zab.history().config().pieceBytes());
+        StoredZnodes rest = current.request.rest();
+        SnapshotPiece piece = current.isTreeGiven
+                ? SnapshotPiece.End.BARE
+                : current.view.next(zab.history().config().pieceBytes());
         if (piece == null) {
             throw new IllegalStateException("read past the end of a snapshot");
+        }
+        if (rest != null && piece instanceof SnapshotPiece.Tables tables) {
+            Map<Long, List<Acl>> acls = new LinkedHashMap<>(tables.acls());
+            acls.putAll(rest.acls());
+            piece = new SnapshotPiece.Tables(tables.sessions(), acls);
+        } else if (rest != null && piece instanceof SnapshotPiece.End && current.copiedPieces < rest.pieceCount()) {
+            current.isTreeGiven = true;
+            zab.out()
+                    .emit(new Effect.CopyZnodes(current.snapshotId, current.view.zxid(), rest, current.copiedPieces++));
+            return;
         }
         current.isEndGiven = piece instanceof SnapshotPiece.End;
         zab.out().emit(new Effect.WriteSnapshot(current.snapshotId, current.view.zxid(), piece));
@@ -160,7 +186,7 @@ final class OnlineRestore {
         } else if (current.isWritten && isOutdated(current, leader)) {
             current.view.close();
             zab.out().emit(new Effect.AbandonSnapshot(current.snapshotId));
-            write(leader, current.tree, current.waitsForLeases);
+            write(leader, current.request);
         } else if (current.isWritten && leader.hold()) {
             incoming = null;
             current.view.close();
@@ -174,7 +200,7 @@ final class OnlineRestore {
      */
     private static boolean isOutdated(Incoming current, Leader leader) {
         return current.view.zxid().epoch() != leader.epoch()
-                || (current.waitsForLeases && leader.longestLeaseMillis() > LeaseWait.millis(current.tree));
+                || (current.request.waitsForLeases() && leader.longestLeaseMillis() > LeaseWait.millis(current.tree));
     }
 
     private void reportIfOverdue(ZabRole role) {
@@ -249,7 +275,13 @@ final class OnlineRestore {
             undecided = current.view.zxid();
             zab.history().takeSnapshot(zab.now(), current.tree, current.view.zxid());
             zab.history().showConfig(zab.now());
-            leader.resign("the database was restored");
+            if (current.request.rest() == null) {
+                leader.resign("the database was restored");
+            } else {
+                leader.resignAfterReload();
+                zab.history().release(zab.now());
+                zab.history().reload(zab.out());
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.database.Database;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.election.Election;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
@@ -81,6 +82,7 @@ public final class Peer {
         DurabilityGate gate = new DurabilityGate(out);
         epochs = new Epochs(gate, recovered.acceptedEpoch(), recovered.currentEpoch());
         Database database = new Database(recovered.tree(), config.memory);
+        database.replication().fixAt(config.replicationBytes);
         clientService = new ClientService(config.clients(), database, out);
         Configurations configurations = new Configurations(membership, config.reconfig, gate);
         clientService.keeper().join(membership, recovered.keeperMembers(), gate::storeKeeperMembers);
@@ -142,6 +144,7 @@ public final class Peer {
         if (!isHalted) {
             preparation.prepareFor(roles.role().zabRole());
             restoration.advance(roles.role().zabRole());
+            roles.role().zabRole().snapshotPressure(snapshots.limitMemory());
             if (!roles.settle(isStopping)) {
                 stop();
             }
@@ -181,6 +184,21 @@ public final class Peer {
     /** The live tree. It may only be read, and only between steps. */
     public DataTree tree() {
         return history.tree();
+    }
+
+    /** The limits of the host's storage and peer backlogs. */
+    public ReplicationMemory buffers() {
+        return history.buffers();
+    }
+
+    /** Whether the host should stop reading from the leader until a later step. */
+    public boolean isSaturated() {
+        return roles.role().zabRole().isSaturated();
+    }
+
+    /** Whether {@link #tree} is only an outline of the history on disk (ZAB-R34). */
+    public boolean isTreeReleased() {
+        return history.isReleased();
     }
 
     public PeerStatus status() {
@@ -420,6 +438,7 @@ public final class Peer {
         public void on(Event.SnapshotPieceWritten event) {
             snapshots.pieceWritten(event.snapshotId());
             restoration.pieceWritten(event.snapshotId());
+            role().zabRole().snapshotPieceWritten(event.snapshotId());
         }
 
         @Override
@@ -474,7 +493,7 @@ public final class Peer {
 
         @Override
         public void on(Event.RestoreRequested event) {
-            restoration.begin(role().zabRole(), event.tree(), event.waitsForLeases());
+            restoration.begin(role().zabRole(), event);
         }
 
         @Override

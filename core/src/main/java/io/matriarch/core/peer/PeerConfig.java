@@ -43,6 +43,7 @@ public final class PeerConfig {
     ReplicationConfig replication = ReplicationConfig.DEFAULT;
     Standing standing = Standing.DEFAULT;
     MemoryBudget memory = MemoryBudget.UNLIMITED;
+    long replicationBytes;
     int snapCount = 100_000;
     long snapSizeBytes = 4L << 30;
     private ElectionTiming electionTiming = ElectionTiming.DEFAULT;
@@ -164,5 +165,11 @@ public final class PeerConfig {
     /** The client settings, for tests. */
     public ClientServiceConfig clients() {
         return clients;
+    }
+
+    /** Fixes the memory for replication and for a second tree, so that simulations reach these limits with little data. */
+    public PeerConfig replicationBytes(long bytes) {
+        replicationBytes = bytes;
+        return this;
     }
 }

@@ -110,7 +110,7 @@ final class StandaloneHistory {
         return zab.isHistoryUnshared()
                 && identity.mark().sharedUpTo().equals(Zxid.NONE)
                 && history.isTrusted()
-                && !history.isReloading()
+                && !history.lacksTree()
                 && !history.tree().isBare()
                 && !isOfRecovery(history.lastLogged());
     }
@@ -209,7 +209,7 @@ final class StandaloneHistory {
                 && zab.isHistoryUnshared()
                 && !identity.mark().sharedUpTo().equals(Zxid.NONE)
                 && zab.history().isTrusted()
-                && !zab.history().isReloading();
+                && !zab.history().lacksTree();
     }
 
     private static boolean hasId(Notification n) {

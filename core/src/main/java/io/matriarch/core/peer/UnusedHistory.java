@@ -133,7 +133,7 @@ final class UnusedHistory {
     private boolean isUnused() {
         History history = zab.history();
         if (!history.isTrusted()
-                || history.isReloading()
+                || history.lacksTree()
                 || history.identity().id().recoveryEpoch() > 0
                 || !history.tree().isBare()) {
             return false;

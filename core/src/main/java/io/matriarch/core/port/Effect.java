@@ -339,6 +339,9 @@ public sealed interface Effect {
     /** Recovers the database from disk again, after all queued writes. The host reports Reloaded. */
     record ReloadDatabase() implements ToStorage {}
 
+    /** Like {@link WriteSnapshot}, for the piece {@code index} of {@code znodes}. */
+    record CopyZnodes(long snapshotId, Zxid zxid, StoredZnodes znodes, int index) implements ToStorage {}
+
     /** Reads the records that {@code peer} requests. The host reports {@link Event.RepairRead}. */
     record ReadForRepair(ServerId peer, RepairMessage.Request request) implements ToStorage {}
 

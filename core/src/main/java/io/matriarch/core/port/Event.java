@@ -353,7 +353,13 @@ public sealed interface Event {
      *
      * @param waitsForLeases whether new sessions wait until the leases of the former sessions have run out
      */
-    record RestoreRequested(DataTree tree, boolean waitsForLeases) implements Event {
+    record RestoreRequested(
+            DataTree tree, boolean waitsForLeases, @Nullable StoredZnodes rest) implements Event {
+        /** Requests a restore whose znodes are all in {@code tree}. */
+        public RestoreRequested(DataTree tree, boolean waitsForLeases) {
+            this(tree, waitsForLeases, null);
+        }
+
         /** Requests a restore that waits for leases. */
         public RestoreRequested(DataTree tree) {
             this(tree, true);

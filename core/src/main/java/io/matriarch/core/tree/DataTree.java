@@ -428,6 +428,11 @@ public final class DataTree {
             loader.accept(piece);
         }
 
+        /** The heap use of the znodes that are loaded so far. */
+        public long heapBytes() {
+            return loader.heapBytes();
+        }
+
         /**
          * Returns the tree at zxid {@code label}. Later transactions are applied next. The snapshot's trailer, or a later call to {@link
          * DataTree#exactFrom}, determines the zxid from which digests are compared.

@@ -16,6 +16,9 @@ public final class FrozenTree implements AutoCloseable {
     /** The size of a record without its path and data. */
     private static final int RECORD_BYTES = 76;
 
+    private final DataTree tree;
+    private final long treeBytesBefore;
+    private final long totalBytes;
     private final TreeView view;
     private final Znode root;
     private final Zxid zxid;
@@ -26,11 +29,15 @@ public final class FrozenTree implements AutoCloseable {
 
     private SnapshotPiece.@Nullable Tables tables;
     private @Nullable Znode cursor;
+    private long readBytes;
     private boolean isStarted;
     private boolean isEnded;
     private boolean isClosed;
 
     FrozenTree(DataTree tree, Znode root) {
+        this.tree = tree;
+        this.treeBytesBefore = tree.heapBytes();
+        this.totalBytes = tree.approximateDataBytes() + (long) RECORD_BYTES * tree.nodeCount();
         this.view = tree.view();
         this.root = root;
         this.zxid = tree.lastApplied();
@@ -42,6 +49,16 @@ public final class FrozenTree implements AutoCloseable {
     /** Returns the zxid of the last transaction in this view. */
     public Zxid zxid() {
         return zxid;
+    }
+
+    /** The heap that old versions take, without the part by which the tree has shrunk since. */
+    public long retainedBytes() {
+        return Math.max(0, view.retainedBytes() - Math.max(0, treeBytesBefore - tree.heapBytes()));
+    }
+
+    /** The part that has been read, from 0 to 1. */
+    public double progress() {
+        return Math.min(1, (double) readBytes / totalBytes);
     }
 
     /** Returns the next piece: the tables, then batches of about {@code maxBytes} with at least one znode, then the end, then null. */
@@ -63,6 +80,7 @@ public final class FrozenTree implements AutoCloseable {
                     + node.path().length()
                     + (node.data() == null ? 0 : node.data().length());
         }
+        readBytes += bytes;
         if (!nodes.isEmpty()) {
             return new SnapshotPiece.Nodes(nodes);
         }
@@ -117,6 +135,7 @@ public final class FrozenTree implements AutoCloseable {
 
     private NodeRecord record(Znode node) {
         ZnodeState state = view.savedOf(node);
+        view.passed(node, state);
         return (state == null ? new ZnodeState(node) : state).record(path.toString());
     }
 }

@@ -74,6 +74,10 @@ final class TreeLoader {
         }
     }
 
+    long heapBytes() {
+        return tree.heapBytes();
+    }
+
     DataTree finish(Zxid label) {
         if (end == null || !hasRoot) {
             throw new MalformedException("snapshot " + label + (hasRoot ? " has no end marker" : " has no root"));

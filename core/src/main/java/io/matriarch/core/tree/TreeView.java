@@ -1,5 +1,6 @@
 package io.matriarch.core.tree;
 
+import io.matriarch.wire.Bytes;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class TreeView implements AutoCloseable {
     /** Marks a znode that was created after the view although its czxid is within the view's range. */
     private static final ZnodeState BORN_LATER = new ZnodeState(Znode.root());
+
+    /** Marks a znode of the view whose state is no longer needed. */
+    private static final ZnodeState PASSED = new ZnodeState(Znode.root());
+    /** Marking a smaller znode as passed would cost more than it is likely to save. */
+    private static final int MIN_PASSED_BYTES = 8 << 10;
 
     /** A {@link ZnodeState} and its slots in the map. */
     private static final int STATE_BYTES = 112;
@@ -96,7 +102,7 @@ public final class TreeView implements AutoCloseable {
         deleted.add(node);
         retainedBytes += DELETED_BYTES;
         // Cursors read only the name from the znode itself.
-        node.content = saved.get(node).content();
+        node.content = ZnodeContent.withData(node.content, Bytes.EMPTY);
         return true;
     }
 
@@ -112,6 +118,16 @@ public final class TreeView implements AutoCloseable {
     }
 
     // --- for cursors ---------------------------------------------------------------------------------------------
+
+    /** Releases the state of a znode that the only cursor has read. {@code state} is the result of {@link #savedOf}. */
+    void passed(Znode node, @Nullable ZnodeState state) {
+        if (state != null) {
+            retainedBytes -= HeapEstimate.ofArray(state.content().length);
+        }
+        if (state != null || node.content.length >= MIN_PASSED_BYTES) {
+            saved.put(node, PASSED);
+        }
+    }
 
     /** Returns null if the znode has not changed since the view was opened. */
     @Nullable

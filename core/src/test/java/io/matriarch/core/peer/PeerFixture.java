@@ -31,6 +31,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 
 /**
@@ -284,6 +285,12 @@ public final class PeerFixture {
             } else if (effect instanceof Effect.WriteSnapshot write) {
                 disk.write(write);
                 answers.add(new Event.SnapshotPieceWritten(write.snapshotId()));
+            } else if (effect instanceof Effect.CopyZnodes copy) {
+                disk.write(new Effect.WriteSnapshot(
+                        copy.snapshotId(),
+                        copy.zxid(),
+                        Objects.requireNonNull(copy.znodes().read(copy.index()))));
+                answers.add(new Event.SnapshotPieceWritten(copy.snapshotId()));
             } else if (effect instanceof Effect.AbandonSnapshot abandon) {
                 disk.abandon(abandon.snapshotId());
             } else if (effect instanceof Effect.ReadLog read) {

@@ -39,10 +39,10 @@ class TreeLineageTest {
         List<LogEntry> later =
                 List.of(entry(0, 0, z(5, 1), OpCode.SET_DATA, new SetDataTxn(path(z(1, 2)), Bytes.utf8("y"), 1)));
 
-        assertThat(TreeLineage.includes(MemoryDisk.tree(both(written, later)), own))
+        assertThat(new TreeLineage(own).isIncludedIn(MemoryDisk.tree(both(written, later))))
                 .isTrue();
-        assertThat(TreeLineage.includes(MemoryDisk.tree(both(SHARED, later)), own))
+        assertThat(new TreeLineage(own).isIncludedIn(MemoryDisk.tree(both(SHARED, later))))
                 .isFalse();
-        assertThat(TreeLineage.includes(new DataTree(), own)).isFalse();
+        assertThat(new TreeLineage(own).isIncludedIn(new DataTree())).isFalse();
     }
 }

@@ -78,16 +78,17 @@ class InvalidLeaderClausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "1, true"})
-    void packetsThatArriveDuringAReloadAreBounded(int excessBytes, boolean isClosed) {
+    @CsvSource({"1000000, false", "5000000, true"})
+    void packetsThatArriveDuringAReloadAreBounded(int sizeBytes, boolean isClosed) {
         MemoryBudget budget = new MemoryBudget(1_200_000, 100_000);
         ScriptedLeader leader = follower.with(budget).turnsTo(3).accepts().leaderInfoOfOurs(2);
         follower.holdStorage();
         leader.trunc(z(1, 1)).newLeader(2);
 
-        byte[] data = new byte[(int) budget.transactionBufferBytes() + excessBytes];
+        byte[] data = new byte[sizeBytes];
         leader.sends(PacketType.PING, Zxid.ZERO, Bytes.wrap(data));
 
         assertThat(leader.got().contains("CLOSED")).isEqualTo(isClosed);
+        assertThat(follower.peer().isSaturated()).isEqualTo(!isClosed);
     }
 }

@@ -5,6 +5,7 @@ import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
@@ -30,7 +31,7 @@ class LongSnapshotTest {
         two.forwards(SESSION, 0, new Request.CreateSession(1000)).ack(z(2, 1));
         ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
         Bytes data = Bytes.wrap(new byte[QuorumPacket.DEFAULT_LENGTH_LIMIT - 100]);
-        int writes = (int) (MemoryBudget.UNLIMITED.catchUpBytes() / data.length()) + 1;
+        int writes = (int) (ReplicationMemory.MAX_BACKLOG_BYTES / data.length()) + 1;
         List<String> sent = new ArrayList<>();
         for (int i = 1; i <= writes; i++) {
             two.forwards(SESSION, i, new Request.SetData("/" + z(1, 1), data, -1))
@@ -50,7 +51,7 @@ class LongSnapshotTest {
         two.forwards(SESSION, 0, new Request.CreateSession(1000)).ack(z(2, 1));
         ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
         Bytes data = Bytes.wrap(new byte[1_000_000]);
-        for (int i = 1; i <= budget.transactionBufferBytes() / data.length() + 1; i++) {
+        for (int i = 1; i <= ReplicationMemory.MAX_BACKLOG_BYTES / data.length() + 1; i++) {
             two.forwards(SESSION, i, new Request.SetData("/" + z(1, 1), data, -1))
                     .ack(z(2, 1 + i));
         }

@@ -213,7 +213,7 @@ class MemoryLimitsTest {
         Request overwrite = new Request.SetData("/", bytes(50_000), -1);
         int accepted = 0;
         while (accepted < 100 && errorOf(propose(overwrite)) == ErrorCode.OK) {
-            accepted++;
+            accepted = leader.status().outstandingProposals(); // the leader delays the others
         }
 
         long replicationBytes = limits().ledger().limitBytes(HeapLedger.Buffer.REPLICATION);
@@ -240,7 +240,7 @@ class MemoryLimitsTest {
     void disconnectsALearnerAsSoonAsItsSnapshotIsTooOldToCatchUpFrom() {
         ScriptedLearner paused = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
 
-        for (long written = 0; written <= BUDGET.transactionBufferBytes(); written += 50_000) {
+        for (long written = 0; written <= BUDGET.heapBytes(); written += 50_000) {
             write(new Request.SetData("/", bytes(50_000), -1));
         }
 

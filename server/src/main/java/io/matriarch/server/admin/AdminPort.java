@@ -1,5 +1,6 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
@@ -177,8 +178,9 @@ public final class AdminPort implements HttpHandler {
         return reason == null ? null : reason + ". " + AdminCaller.REMEDY;
     }
 
-    /** Returns the size of the largest tree that {@code restore} accepts alongside a tree of {@code treeBytes}. */
-    public static long restoreLimitBytes(long heapBytes, long treeBytes, long treeLimitBytes) {
-        return Math.max(0, Math.min(heapBytes / 3 * 2 - treeBytes, treeLimitBytes));
+    /** Returns the size of the largest tree that {@code restore} accepts. */
+    public static long restoreLimitBytes(long heapBytes, long treeLimitBytes) {
+        MemoryBudget budget = new MemoryBudget(heapBytes, MemoryBudget.NO_LIMIT);
+        return Math.min(budget.usableBytes() - budget.minBufferBytes() / 2, treeLimitBytes) + budget.reserveBytes();
     }
 }

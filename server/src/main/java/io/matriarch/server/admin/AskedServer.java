@@ -2,6 +2,7 @@ package io.matriarch.server.admin;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
 import io.matriarch.server.client.ServerFigures;
@@ -131,6 +132,11 @@ public interface AskedServer extends MonitoredServer {
         /** Like {@link #restore}, but accepts new sessions at once, although leases of the former sessions may still be valid. */
         default CompletableFuture<Zxid> restoreWithoutWait(DataTree tree) {
             return restore(tree);
+        }
+
+        /** Restores a backup that does not fit next to the current tree. {@code reserved} has the znodes that {@code rest} lacks. */
+        default CompletableFuture<Zxid> restoreFromDisk(DataTree reserved, StoredZnodes rest, boolean waitsForLeases) {
+            return CompletableFuture.failedFuture(new IllegalStateException("this server has no room for both trees"));
         }
 
         /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */

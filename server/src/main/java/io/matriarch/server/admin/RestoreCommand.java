@@ -1,5 +1,7 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.database.HeapLedger;
+import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.quorum.Member;
@@ -111,7 +113,10 @@ final class RestoreCommand {
             return CompletableFuture.completedFuture(DatabaseCommands.error(
                     400, NAME, "Invalid value '" + wait + "' for wait: expected true, false or end."));
         }
-        long heapLimitBytes = heapLimitBytes(now.inspection());
+        MemoryLimits memory = now.inspection().memory();
+        long heapLimitBytes = AdminPort.restoreLimitBytes(Runtime.getRuntime().maxMemory(), memory.treeLimitBytes());
+        // The ledger does not count an upload, so it may take only half of the replication buffer.
+        long roomBytes = memory.ledger().limitBytes(HeapLedger.Buffer.REPLICATION) / 2;
         if (!isBusy.compareAndSet(false, true)) {
             return CompletableFuture.completedFuture(
                     DatabaseCommands.error(409, NAME, "another restore is in progress"));
@@ -125,30 +130,28 @@ final class RestoreCommand {
         Path file = fileOf(server.config());
         return CompletableFuture.runAsync(() -> requireSpace(request, file), BlockingWork.THREADS)
                 .thenCompose(fits -> request.saveBody(file))
-                .thenApplyAsync(saved -> load(file, heapLimitBytes), BlockingWork.THREADS)
-                .thenCompose(tree -> Command.ask(server, later -> install(tree, wait.equals("true"), caller, later)))
-                .thenCompose(restored -> restored)
+                .thenApplyAsync(saved -> load(file, roomBytes, heapLimitBytes), BlockingWork.THREADS)
+                .thenCompose(backup -> Command.ask(server, later -> install(backup, wait.equals("true"), caller, later))
+                        .thenCompose(restored -> restored)
+                        .whenComplete((zxid, failure) -> backup.close()))
                 .handle((zxid, failure) -> finish(zxid, failure, beganNanos));
     }
 
     /** Checks the caller again, because the ACLs may have changed during the upload. */
     private static CompletableFuture<Zxid> install(
-            DataTree uploaded, boolean waitsForLeases, AdminCaller caller, AskedServer.Now now) {
+            UploadedSnapshot.Backup backup, boolean waitsForLeases, AdminCaller caller, AskedServer.Now now) {
+        DataTree uploaded = backup.tree();
         DataTree current = now.inspection().tree();
         String reason =
                 caller.controlsRoot(current) ? caller.whyNotReplace(current, uploaded) : "the ACL of / has changed";
         if (reason != null) {
             throw new AdminCaller.DeniedException(reason);
         }
+        SpooledZnodes rest = backup.rest();
+        if (rest != null) {
+            return now.restoreFromDisk(uploaded, rest, waitsForLeases);
+        }
         return waitsForLeases ? now.restore(uploaded) : now.restoreWithoutWait(uploaded);
-    }
-
-    /** The new tree must be within every member's limit, and both trees within two thirds of this server's heap. */
-    private static long heapLimitBytes(PeerInspection peer) {
-        return AdminPort.restoreLimitBytes(
-                Runtime.getRuntime().maxMemory(),
-                peer.tree().heapBytes(),
-                peer.memory().treeLimitBytes());
     }
 
     /** Rejects an upload before its body is read. The HTTP decoder has validated the header. */
@@ -161,9 +164,9 @@ final class RestoreCommand {
         }
     }
 
-    private static DataTree load(Path file, long heapLimitBytes) {
+    private static UploadedSnapshot.Backup load(Path file, long roomBytes, long heapLimitBytes) {
         try {
-            return UploadedSnapshot.load(file, heapLimitBytes);
+            return UploadedSnapshot.load(file, roomBytes, heapLimitBytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.jspecify.annotations.Nullable;
 
 /** Loads an uploaded snapshot for a restore, and rejects one that is invalid or does not fit into the heap or onto the disk. */
 final class UploadedSnapshot {
@@ -24,6 +25,7 @@ final class UploadedSnapshot {
 
     private final DataTree.Loader loader = new DataTree.Loader();
     private final long heapLimitBytes;
+    private final @Nullable SpooledZnodes rest;
     private long heapBytes;
     /** The trailer is optional, and without it only the znodes show which zxids clients may have seen. */
     private long highestZxid;
@@ -34,40 +36,66 @@ final class UploadedSnapshot {
 
         TooLargeException(long limitBytes) {
             super("The snapshot needs more than the " + (limitBytes >> 20)
-                    + " MB of heap that are available: every server"
-                    + " holds both trees during a restore. Raise -Xmx, or restore with the servers stopped.");
+                    + " MB of heap that are available for the tree. Raise -Xmx on every server.");
         }
     }
 
-    private UploadedSnapshot(long heapLimitBytes) {
+    /** A backup without sessions. If there is a {@code rest}, the tree has only the reserved znodes. */
+    record Backup(DataTree tree, @Nullable SpooledZnodes rest) {
+        void close() {
+            if (rest != null) {
+                rest.close();
+            }
+        }
+    }
+
+    private UploadedSnapshot(long heapLimitBytes, @Nullable SpooledZnodes rest) {
+        this.rest = rest;
         this.heapLimitBytes = heapLimitBytes;
     }
 
     /**
-     * Returns the tree in {@code upload}, without sessions. Deletes the file in every case. Blocks.
+     * Returns the backup in {@code upload}, which stays on disk if it exceeds {@code roomBytes}. Deletes the file in every case. Blocks.
      *
      * @throws MalformedException if the file is not a complete snapshot
      * @throws TooLargeException as soon as the tree exceeds {@code heapLimitBytes}
      * @throws DiskReserve.ExceededException if there is no space to write the tree as a snapshot
      */
-    static DataTree load(Path upload, long heapLimitBytes) throws IOException {
-        UploadedSnapshot snapshot = new UploadedSnapshot(heapLimitBytes);
+    static Backup load(Path upload, long roomBytes, long heapLimitBytes) throws IOException {
         Path file = upload;
-        SnapshotScan scan;
         try {
             // The name of a snapshot determines its compression.
             Path named = upload.resolveSibling(upload.getFileName() + suffixOf(upload));
             file = Files.move(upload, named, StandardCopyOption.REPLACE_EXISTING);
-            scan = SnapshotScan.read(new RealFileSystem(), StoredFile.at(file.toString()), snapshot::accept);
+            return new Backup(new UploadedSnapshot(Math.min(roomBytes, heapLimitBytes), null).read(file), null);
+        } catch (TooLargeException noRoom) {
+            return spool(file, heapLimitBytes);
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    private static Backup spool(Path file, long heapLimitBytes) throws IOException {
+        SpooledZnodes rest = new SpooledZnodes(file.resolveSibling("incoming.znodes.tmp"));
+        try {
+            DataTree reserved = new UploadedSnapshot(heapLimitBytes, rest).read(file);
+            rest.requireDistinctPaths();
+            return new Backup(reserved, rest);
+        } catch (IOException | RuntimeException e) {
+            rest.close();
+            throw e;
+        }
+    }
+
+    private DataTree read(Path file) throws IOException {
+        SnapshotScan scan = SnapshotScan.read(new RealFileSystem(), StoredFile.at(file.toString()), this::accept);
         if (scan.damage() != null) {
             throw new MalformedException("the upload is not a complete snapshot: " + scan.damage());
         }
         // A full disk stops the server. The uncompressed size counts, because the server may not compress.
-        DiskReserve.require(upload.toAbsolutePath().getParent(), scan.goodBytes());
-        DataTree tree = snapshot.loader.finish(scan.endOf(new Zxid(snapshot.highestZxid)));
+        DiskReserve.require(file.toAbsolutePath().getParent(), scan.goodBytes());
+        DataTree tree = loader.finish(
+                new Zxid(Math.max(highestZxid, scan.endOf(new Zxid(highestZxid)).value())));
         // The core does this too, but here it does not block the event loop.
         RestoredTree.expireSessions(tree);
         // A fuzzy snapshot may rely on its log for an ACL. No server could start from it alone.
@@ -81,6 +109,7 @@ final class UploadedSnapshot {
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             for (NodeRecord node : nodes.nodes()) {
                 heapBytes += HeapEstimate.ofZnode(node.path(), node.data(), node.ephemeralOwner() != 0);
+                highestZxid = Math.max(highestZxid, node.czxid());
                 // The mzxid of the configuration is a version, which an operator may have chosen.
                 if (!node.path().equals(DataTree.CONFIG)) {
                     highestZxid = Math.max(highestZxid, Math.max(node.mzxid(), node.pzxid()));
@@ -90,7 +119,7 @@ final class UploadedSnapshot {
         if (heapBytes > heapLimitBytes) {
             throw new TooLargeException(heapLimitBytes);
         }
-        loader.accept(piece);
+        loader.accept(rest == null ? piece : rest.take(piece));
     }
 
     private static String suffixOf(Path file) throws IOException {

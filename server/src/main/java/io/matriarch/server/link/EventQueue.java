@@ -1,5 +1,6 @@
 package io.matriarch.server.link;
 
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -24,4 +25,9 @@ public interface EventQueue {
 
     /** Logs a trace event that originates in the host. */
     void trace(TraceEvent event);
+
+    /** The current limit of the packets that wait for peers. */
+    default long logTailLimitBytes() {
+        return ReplicationMemory.MAX_BACKLOG_BYTES;
+    }
 }

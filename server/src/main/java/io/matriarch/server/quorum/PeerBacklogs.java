@@ -6,6 +6,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * One memory budget for all connections between this server and its learners or its leader. When they exceed it, the connection
@@ -20,13 +21,16 @@ final class PeerBacklogs {
     /** A smaller payload counts for every connection: tracking it would take more memory than it saves. */
     private static final int MIN_SHARED_BYTES = 512;
 
-    private final long limitBytes;
+    /** Encoded output is outside the heap, and every healthy connection has some. It may be this many times the limit. */
+    private static final int DIRECT_FACTOR = 2;
+
+    private final LongSupplier limit;
     private final List<QuorumLink> links = new ArrayList<>();
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
     private long queuedBytes;
 
-    PeerBacklogs(long limitBytes) {
-        this.limitBytes = limitBytes;
+    PeerBacklogs(LongSupplier limit) {
+        this.limit = limit;
     }
 
     void add(QuorumLink link) {
@@ -65,6 +69,7 @@ final class PeerBacklogs {
 
     /** Closes the slowest connections until the rest are within the budget. */
     void enforce() {
+        long limitBytes = limit.getAsLong();
         while (usedBytes() > limitBytes) {
             QuorumLink slowest = links.get(0);
             for (QuorumLink link : links) {
@@ -75,10 +80,12 @@ final class PeerBacklogs {
     }
 
     private long usedBytes() {
-        long bytes = queuedBytes;
+        long encodedBytes = 0;
+        long receivedBytes = 0;
         for (int i = 0; i < links.size(); i++) {
-            bytes += links.get(i).bufferedBytes();
+            encodedBytes += links.get(i).encodedBytes();
+            receivedBytes += links.get(i).receivedBytes();
         }
-        return bytes;
+        return Math.max(queuedBytes + receivedBytes, encodedBytes / DIRECT_FACTOR);
     }
 }

@@ -181,9 +181,12 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     // --- the memory budget -------------------------------------------------------------------------------------------
 
-    /** Encoded bytes in both directions. */
-    long bufferedBytes() {
-        return received.length() + (queue == null ? 0 : queue.encodedBytes());
+    long receivedBytes() {
+        return received.length();
+    }
+
+    long encodedBytes() {
+        return queue == null ? 0 : queue.encodedBytes();
     }
 
     /** All memory that this connection keeps in use. */

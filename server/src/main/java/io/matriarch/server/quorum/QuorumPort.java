@@ -1,6 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -73,19 +72,10 @@ public final class QuorumPort {
             AddressBook book,
             PeerGates gates,
             Limits limits) {
-        this(
-                transport,
-                names,
-                events,
-                links,
-                touched,
-                book,
-                gates,
-                limits,
-                MemoryBudget.of(Runtime.getRuntime().maxMemory(), 0).peerBacklogBytes());
+        this(transport, names, events, links, touched, book, gates, limits, Long.MAX_VALUE);
     }
 
-    /** @param backlogBytes the memory budget for all connections */
+    /** @param backlogBytes an upper bound on the core's limit for all connections */
     QuorumPort(
             Transport transport,
             NameLookup names,
@@ -103,7 +93,8 @@ public final class QuorumPort {
         this.book = book;
         this.lengthLimit = (int)
                 Math.max(QuorumPacket.DEFAULT_LENGTH_LIMIT, Math.min(MOST_LENGTH_LIMIT, 2L * limits.juteMaxBuffer()));
-        this.backlogs = new PeerBacklogs(Math.max(backlogBytes, (long) MIN_BACKLOG_PACKETS * lengthLimit));
+        this.backlogs = new PeerBacklogs(() ->
+                Math.max(Math.min(backlogBytes, events.logTailLimitBytes()), (long) MIN_BACKLOG_PACKETS * lengthLimit));
         this.dialler = new Dialler(transport, names, limits.connectTimeoutMillis());
         this.machines = new HostProbes(transport, events);
         this.observerMasterPort = limits.observerMasterPort();

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,14 +51,17 @@ class UploadedSnapshotTest {
     @Test
     void findsTheHighestZxidWithoutATrailer() throws IOException {
         Path file = upload(NodeRecord.OPEN_ACL_ID);
-        assertThat(UploadedSnapshot.load(file, 2 * DATA_BYTES).newest()).isEqualTo(MODIFIED);
+        assertThat(UploadedSnapshot.load(file, 2 * DATA_BYTES, 2 * DATA_BYTES)
+                        .tree()
+                        .newest())
+                .isEqualTo(MODIFIED);
         assertThat(file).doesNotExist();
     }
 
     @Test
     void rejectsATreeAboveTheHeapLimit() throws IOException {
         Path file = upload(NodeRecord.OPEN_ACL_ID);
-        assertThatThrownBy(() -> UploadedSnapshot.load(file, DATA_BYTES))
+        assertThatThrownBy(() -> UploadedSnapshot.load(file, 0, DATA_BYTES))
                 .isInstanceOf(UploadedSnapshot.TooLargeException.class);
         assertThat(file).doesNotExist();
     }
@@ -65,6 +69,42 @@ class UploadedSnapshotTest {
     @Test
     void rejectsAnUndefinedAcl() throws IOException {
         Path file = upload(7);
-        assertThatThrownBy(() -> UploadedSnapshot.load(file, Long.MAX_VALUE)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> UploadedSnapshot.load(file, Long.MAX_VALUE, Long.MAX_VALUE))
+                .isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void keepsATreeOnDiskThatDoesNotFitNextToTheCurrentOne() throws IOException {
+        UploadedSnapshot.Backup backup = UploadedSnapshot.load(upload(NodeRecord.OPEN_ACL_ID), 0, 2 * DATA_BYTES);
+        SpooledZnodes rest = Objects.requireNonNull(backup.rest());
+
+        assertThat(backup.tree().isBare()).isTrue();
+        assertThat(backup.tree().newest()).isEqualTo(MODIFIED);
+        assertThat(Objects.requireNonNull(rest.read(0)).nodes())
+                .extracting(NodeRecord::path)
+                .containsExactly("/a");
+        backup.close();
+        assertThat(rest.read(0)).isNull();
+    }
+
+    @Test
+    void znodesOnDiskAreCheckedLikeLoadedOnes() throws IOException {
+        for (NodeRecord invalid :
+                List.of(node("/ab", -1, 0), node("/a/b", -1, 0), node("/ephemeral/b", -1, 0), node("/b", 7, 0))) {
+            try (SpooledZnodes rest = new SpooledZnodes(dir.resolve("spool"))) {
+                rest.take(new SnapshotPiece.Nodes(
+                        List.of(node("", -1, 0), node("/ab", -1, 0), node("/ephemeral", -1, 5))));
+                assertThatThrownBy(() -> {
+                            rest.take(new SnapshotPiece.Nodes(List.of(invalid)));
+                            rest.requireDistinctPaths();
+                        })
+                        .as(invalid.path())
+                        .isInstanceOf(MalformedException.class);
+            }
+        }
+    }
+
+    private static NodeRecord node(String path, long aclId, long owner) {
+        return new NodeRecord(path, Bytes.EMPTY, aclId, 0, 0, 0, 0, 0, 0, 0, owner, 0);
     }
 }

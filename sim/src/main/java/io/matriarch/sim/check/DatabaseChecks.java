@@ -24,6 +24,11 @@ final class DatabaseChecks {
         isCut = true;
     }
 
+    /** Allows a reload, because the tree was released. */
+    void released() {
+        isCut = true;
+    }
+
     /** Checks an effect. A snapshot finishes several steps after it starts, so any committed content is already recorded as delivered. */
     void emitted(Effect effect) {
         if (effect instanceof Effect.Truncate || effect instanceof Effect.DiscardHistory) {

@@ -289,6 +289,7 @@ public final class ServerChecks {
     private void packetReceived(Event.PacketReceived received, long localNanos) {
         QuorumPacket packet = received.packet();
         wire.received(received.link(), packet);
+        log.received(packet);
         if (packet.type() == PacketType.FOLLOWERINFO) {
             votes.joined((int) LearnerInfo.decode(packet.data()).sid().value());
         }
@@ -564,5 +565,10 @@ public final class ServerChecks {
                 Invariant.EQUAL_TREES,
                 () -> "server " + sid + " has " + tree.nodeCount() + " znodes instead of "
                         + (present.size() + reserved));
+    }
+
+    /** Records that the server has released its tree (ZAB-R34). */
+    public void treeReleased() {
+        database.released();
     }
 }

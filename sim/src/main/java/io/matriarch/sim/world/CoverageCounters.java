@@ -28,6 +28,8 @@ public final class CoverageCounters {
     public static final String FOCUS = "focused runs";
     /** Synchronizations of learners, by the leader's kind and the method. */
     public static final String SYNCS = "syncs";
+    /** Trees that were released for lack of memory, by what followed. */
+    public static final String RELEASED = "released trees";
     /** The outcomes of leadership transfer requests. */
     public static final String TRANSFERS = "transfers";
     /** Committed reconfigurations, by the leader's kind and whether they designated another leader. */

@@ -16,6 +16,7 @@ import io.matriarch.sim.check.ServerChecks;
 import io.matriarch.sim.check.ServerLog;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.election.PeerState;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +152,21 @@ final class HostChecks {
                     Invariant.ADOPTED_WHILE_LOOKING,
                     "server " + host.sid() + ", " + roleBefore + ", adopts "
                             + store.committed().text() + (isNotified ? " from a notification" : ""));
+        }
+    }
+
+    /** Checks the effects of a step that ends without a tree (ZAB-R34). */
+    void withoutTree(PeerStatus status, List<Effect> effects) {
+        checks.treeReleased();
+        boolean usesTree = effects.stream()
+                .anyMatch(effect -> effect instanceof Effect.FinishSnapshot
+                        || effect instanceof Effect.SendSnapshotPiece
+                        || (effect instanceof Effect.SendNotification send
+                                && send.notification().state() == PeerState.LOOKING));
+        if (usesTree || status.isServing() || status.isReadOnly()) {
+            throw new InvariantViolation(
+                    Invariant.DATABASE_KEPT,
+                    "server " + host.sid() + " votes, serves or takes a snapshot with a released tree");
         }
     }
 

@@ -248,6 +248,7 @@ final class SimProcess implements HostedServer {
 
     private void step(Event event) {
         host.checks().aboutTo(event);
+        boolean wasReleased = peer.isTreeReleased();
         List<Effect> effects;
         try {
             effects = List.copyOf(peer.step(now(), event));
@@ -259,6 +260,11 @@ final class SimProcess implements HostedServer {
         }
         status = null;
         world.trace().step(world.heap().nowNanos(), host.sid(), event, effects);
+        if (peer.isTreeReleased()) {
+            host.checks().withoutTree(status(), effects);
+        } else if (wasReleased) {
+            world.tally().count(CoverageCounters.RELEASED, event instanceof Event.Reloaded ? "reloaded" : "replaced");
+        }
         effects.forEach(host.checks()::emitted);
         world.datagrams().checks().stepped(host.sid(), world.heap().nowNanos(), effects);
         host.checks().stepped(peer, status());

@@ -620,6 +620,7 @@ record WorldPlan(
                 .hasOracle(hasOracle)
                 .observers(observing)
                 .replication(replicationOf(sid))
+                .replicationBytes(replicationBytes())
                 .standing(standings.get(sid - 1));
     }
 
@@ -636,6 +637,11 @@ record WorldPlan(
         return sessionTimeoutMillis / tickMillis % 3 == 0
                 ? low.withThrottle(12, new ThrottleRules(3, 0, false, -1, 0))
                 : low;
+    }
+
+    /** In a third of the runs with random faults, a second tree does not fit, and a few transactions fill the log tail. */
+    private long replicationBytes() {
+        return course == Course.USUAL && snapCount % 3 == 0 ? 6_000 : 0;
     }
 
     /** In half of the runs, a turn visits one znode, and turns are so far apart that writes and faults happen during a sliced read. */

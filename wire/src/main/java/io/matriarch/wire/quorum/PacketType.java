@@ -73,6 +73,8 @@ public final class PacketType {
 
     /** Matriarch only, F,O to L and echoed: tests the connection during synchronization (ZAB-R31). */
     public static final int KEEPALIVE = 80;
+    /** Matriarch only, F,O to L: the memory pressure of a snapshot takes the place of the zxid (ZAB-R36). */
+    public static final int SLOWDOWN = 81;
 
     private static final String[] NAMES = {
         "REQUEST", "PROPOSAL", "ACK", "COMMIT", "PING", "REVALIDATE", "SYNC", "INFORM", "COMMITANDACTIVATE",
@@ -92,6 +94,8 @@ public final class PacketType {
             return "KEEPERMEMBERS";
         } else if (type == KEEPALIVE) {
             return "KEEPALIVE";
+        } else if (type == SLOWDOWN) {
+            return "SLOWDOWN";
         }
         return type >= 1 && type <= NAMES.length ? NAMES[type - 1] : "packet" + type;
     }

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
@@ -26,6 +27,10 @@ final class ActiveLearner implements LearnerState {
     long owesSinceNanos;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
+    /** The last SLOWDOWN, which arrived at {@code pressureNanos}. */
+    Pressure pressure = Pressure.NONE;
+
+    long pressureNanos;
     /** When a slow packet was last seen on the connection (ZAB-R33); null if there was none. */
     @Nullable
     Now slowPacketAt;

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Deviation: ZooKeeper keeps requiring both quorums for those proposals, and hangs if the old quorum is gone.
  */
 final class CommitTracker {
-    /**
-     * Nothing is committed while more than this amount awaits the leader's own disk. Clients stop writing when they get no responses, so
-     * the backlog stays bounded if only the leader's disk stalls.
-     */
-    private final long maxUnstoredBytes;
 
     private final Membership membership;
     private final History history;
@@ -71,7 +66,6 @@ final class CommitTracker {
         this.out = out;
         this.links = links;
         this.listener = listener;
-        this.maxUnstoredBytes = history.memory().budget().transactionBufferBytes();
     }
 
     /** Appends the proposal to the log and sends it to the up-to-date followers. */
@@ -114,7 +108,8 @@ final class CommitTracker {
 
     /** Commits all proposals that have reached a quorum. */
     void advance() {
-        if (successor != null || gate.waitingBytes() > maxUnstoredBytes) {
+        // Clients stop writing when they get no responses, which bounds the backlog if only this disk stalls.
+        if (successor != null || gate.waitingBytes() > history.buffers().storageLimitBytes()) {
             return;
         }
         Proposal pending = reconfiguration;

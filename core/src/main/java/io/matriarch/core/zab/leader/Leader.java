@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
@@ -18,6 +19,7 @@ import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Leader implements ZabRole, LearnerLinks.Handler {
+    private static final String RESTORED = "the database was restored";
+
     private enum Phase {
         PROMISES,
         HISTORIES,
@@ -47,6 +51,9 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     private final long electedNanos;
 
     private Phase phase = Phase.PROMISES;
+    /** Whether this leader only keeps its followers while it loads a restored database. */
+    private boolean isReloading;
+
     private long joinedNanos;
     private long phaseSinceNanos;
     private long phaseDeadlineNanos;
@@ -72,7 +79,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Whether the leader is established: a quorum has acknowledged NEWLEADER, and it may propose. */
     @Override
     public boolean isServing() {
-        return phase == Phase.BROADCAST;
+        return phase == Phase.BROADCAST && !isReloading;
     }
 
     /** Whether a quorum has sent FOLLOWERINFO, regardless of what happened afterward. */
@@ -154,6 +161,19 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Steps down at the end of this step. */
     public void resign(String reason) {
         exit.because(reason);
+    }
+
+    /** Stops serving, and steps down once the restored database is loaded. The followers would otherwise elect a leader without it. */
+    public void resignAfterReload() {
+        isReloading = true;
+        Objects.requireNonNull(broadcast).retire();
+        links.dropAllBut(LearnerLink::isActive, RESTORED);
+        zab.clientService().suspend(zab.now(), RESTORED);
+    }
+
+    @Override
+    public void reloaded() {
+        exit.because(RESTORED);
     }
 
     /** The server that takes over; null if an election is needed. */
@@ -307,7 +327,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     // --- events --------------------------------------------------------------------------------------------------
 
     public void linkUp(LinkId link, String address) {
-        links.up(link, address);
+        if (isReloading) {
+            zab.packets().close(link, RESTORED);
+        } else {
+            links.up(link, address);
+        }
     }
 
     @Override
@@ -426,7 +450,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
      */
     @Override
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
-        if (broadcast == null || exit.isDue() || discovery.isPostponed()) {
+        if (broadcast == null || isReloading || exit.isDue() || discovery.isPostponed()) {
             requester.answered(
                     false, "server " + zab.self() + " is not the leader, or is rolling over to the next epoch");
         } else {
@@ -452,7 +476,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     /** Advances a leadership transfer or an epoch rollover. Called at the end of each step. */
     public void advance() {
-        if (broadcast != null && !exit.isDue()) {
+        if (broadcast != null && !exit.isDue() && !isReloading) {
             broadcast.advance();
         }
     }
@@ -477,5 +501,12 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         }
         long pingNanos = phase == Phase.SYNCHRONIZATION ? links.nextPingNanos() : Long.MAX_VALUE;
         return Math.min(Math.min(phaseDeadlineNanos, support.deadlineNanos()), pingNanos);
+    }
+
+    @Override
+    public void snapshotPressure(Pressure pressure) {
+        if (broadcast != null) {
+            broadcast.snapshotPressure(pressure);
+        }
     }
 }

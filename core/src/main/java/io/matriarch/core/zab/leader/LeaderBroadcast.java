@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.MembershipChange;
@@ -46,12 +47,15 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     private final LeaderSessions leaderSessions;
     private final CommitTracker commitment;
     private final Proposer proposer;
+    private final ReplicationPressure pressure;
+    private final WriteThrottle throttle;
     private final LeaderRequests requests;
     private final ZnodeReaper removals;
     private final Succession succession;
 
     private @Nullable EpochRollOver rollOver;
     private long nextQuorumCheckNanos;
+    private boolean isRetired;
 
     LeaderBroadcast(
             ZabContext zab,
@@ -87,7 +91,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 links,
                 exit,
                 Zxid.of(discovery.epoch(), 0));
-        this.requests = new LeaderRequests(zab.self(), zab.clientService(), zab.clock(), sessions, proposer, confirmed);
+        this.pressure = new ReplicationPressure(zab, links);
+        this.throttle = new WriteThrottle(zab, links, pressure);
+        this.requests = new LeaderRequests(
+                zab.self(), zab.clientService(), zab.clock(), sessions, proposer, throttle, confirmed);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
         this.succession = new Succession(zab, links, proposer, commitment, exit);
         this.nextQuorumCheckNanos = zab.now().plusMillis(zab.limits().tickMillis());
@@ -182,6 +189,12 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         return isSettled;
     }
 
+    /** Drops all references to the tree. Only pings and heartbeats continue. Proposals must be held. */
+    void retire() {
+        isRetired = true;
+        proposer.replacePreparation(preparation());
+    }
+
     void votedForAnother(ServerId voter) {
         heartbeats.votedForAnother(voter);
     }
@@ -227,7 +240,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     @Override
     public void received(ActiveLearner learner, QuorumPacket packet) {
         boolean isOfRollOver = rollOver != null && rollOver.received(learner, packet);
-        if (isOfRollOver || succession.isGoSent()) {
+        if (isOfRollOver || succession.isGoSent() || (isRetired && packet.type() != PacketType.PING)) {
             return;
         }
         switch (packet.type()) {
@@ -235,6 +248,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             case PacketType.REQUEST -> requests.forwarded(learner, packet);
             case PacketType.REVALIDATE -> requests.revalidate(learner.link, packet);
             case PacketType.PING -> pinged(learner, packet);
+            case PacketType.SLOWDOWN -> {
+                learner.pressure = Pressure.ofLevel(packet.zxid());
+                learner.pressureNanos = zab.now().nanos();
+            }
             case PacketType.TRANSFER -> succession.received(learner.link, packet);
             default -> {} // Compat: unknown types are ignored (ZAB-3)
         }
@@ -248,7 +265,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             heartbeats.echoed(learner, packet.zxid());
         } else {
             pingRounds.echoed(learner, packet.zxid());
-            confirmed.answer();
+            answerConfirmed();
         }
     }
 
@@ -257,6 +274,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         synchronization.release(link);
         confirmed.forget(link);
         proposer.forget(link);
+        throttle.forget(link);
         lease.renew();
         succession.leaveIfFollowed();
     }
@@ -326,6 +344,11 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     // --- at the end of each step ---------------------------------------------------------------------------------
 
+    void snapshotPressure(Pressure own) {
+        pressure.setOwnSnapshot(own);
+        throttle.advance();
+    }
+
     /** Advances a leadership transfer or an epoch rollover. */
     void advance() {
         succession.advance();
@@ -350,11 +373,17 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         KeeperSurvey.refresh(zab, links);
         touchOwn();
         // A request that waits for the next epoch may still belong to a closed session.
-        if (!proposer.isHolding()) {
+        if (!proposer.isHolding() && throttle.isEmpty()) {
             leaderSessions.answeredByAll(pingRounds.answeredByAll());
         }
         pingRounds.begin();
-        confirmed.answer();
+        answerConfirmed();
+    }
+
+    private void answerConfirmed() {
+        if (!isRetired) {
+            confirmed.answer();
+        }
     }
 
     /** Compat: if sessions expire at tick granularity, as in ZooKeeper, activity counts from now rather than from when it occurred. */
@@ -375,6 +404,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         }
         heartbeats.timePassed(now);
         pingRounds.timePassed(now);
+        if (isRetired) {
+            return;
+        }
         succession.preferAnother(now);
         if (now.isAtOrAfter(nextQuorumCheckNanos)) {
             nextQuorumCheckNanos = now.plusMillis(zab.limits().tickMillis());
@@ -395,9 +427,12 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     }
 
     long deadlineNanos() {
+        if (isRetired) {
+            return Math.min(heartbeats.deadlineNanos(), pingRounds.deadlineNanos());
+        }
         long expiry = proposer.isHolding() ? Long.MAX_VALUE : sessions.deadlineNanos();
         long own = Math.min(Math.min(nextQuorumCheckNanos, removals.deadlineNanos()), heartbeats.deadlineNanos());
-        own = Math.min(own, pingRounds.deadlineNanos());
+        own = Math.min(own, Math.min(pingRounds.deadlineNanos(), throttle.deadlineNanos()));
         long rollOverNanos = rollOver == null ? Long.MAX_VALUE : rollOver.deadlineNanos();
         return Math.min(rollOverNanos, succession.deadlineNanos(Math.min(own, expiry)));
     }

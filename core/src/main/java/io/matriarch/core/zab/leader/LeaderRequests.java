@@ -30,6 +30,7 @@ final class LeaderRequests implements Upstream {
     private final StepClock clock;
     private final SessionTracker sessions;
     private final Proposer proposer;
+    private final WriteThrottle throttle;
     private final LeaderConfirmationQueue confirmed;
 
     LeaderRequests(
@@ -38,23 +39,42 @@ final class LeaderRequests implements Upstream {
             StepClock clock,
             SessionTracker sessions,
             Proposer proposer,
+            WriteThrottle throttle,
             LeaderConfirmationQueue confirmed) {
         this.self = self;
         this.clientService = clientService;
         this.clock = clock;
         this.sessions = sessions;
         this.proposer = proposer;
+        this.throttle = throttle;
         this.confirmed = confirmed;
     }
 
     @Override
     public void submit(WriteRequest request) {
-        proposer.propose(request, null, clientService.isLocal(request.sessionId()));
+        write(request, null, clientService.isLocal(request.sessionId()));
+    }
+
+    private void write(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
+        throttle.submit(
+                origin,
+                request.sessionId(),
+                WriteThrottle.Kind.WRITE,
+                request.body().length(),
+                () -> proposer.propose(request, origin, isLocalHere));
+    }
+
+    private void inTurn(@Nullable LearnerLink origin, long sessionId, WriteThrottle.Kind kind, Runnable request) {
+        throttle.submit(origin, sessionId, kind, 0, () -> proposer.inTurn(origin, request));
     }
 
     @Override
     public void sync(long sessionId, int cxid, Bytes body) {
-        proposer.inTurn(null, () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
+        inTurn(
+                null,
+                sessionId,
+                WriteThrottle.Kind.SYNC,
+                () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
     }
 
     @Override
@@ -82,13 +102,13 @@ final class LeaderRequests implements Upstream {
     void forwarded(ActiveLearner learner, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.decode(packet.data());
         if (request.opcode() == OpCode.SYNC) {
-            proposer.inTurn(learner.link, () -> sync(learner));
+            inTurn(learner.link, request.sessionId(), WriteThrottle.Kind.SYNC, () -> sync(learner));
             return;
         }
         // Compat: ZooKeeper learners send null with createSession, and with closeSession for a session that has no
         // connection.
         List<Id> identities = packet.auth() == null ? List.of() : packet.auth();
-        proposer.propose(
+        write(
                 new WriteRequest(request.sessionId(), request.cxid(), request.opcode(), request.body(), identities),
                 learner.link,
                 false);
@@ -131,7 +151,11 @@ final class LeaderRequests implements Upstream {
             Zxid lastWrite = sessions.lastWrite(asked.sessionId(), proposer.lastProposed());
             confirmed.askProved(link, LeaderConfirmationQueue.Kind.REVALIDATION, lastWrite, last);
         };
-        confirmed.ask(link, LeaderConfirmationQueue.Kind.REVALIDATION, Zxid.ZERO, () -> proposer.inTurn(link, take));
+        confirmed.ask(
+                link,
+                LeaderConfirmationQueue.Kind.REVALIDATION,
+                Zxid.ZERO,
+                () -> inTurn(link, asked.sessionId(), WriteThrottle.Kind.REVALIDATION, take));
     }
 
     private boolean resume(Revalidation asked, ServerId through) {

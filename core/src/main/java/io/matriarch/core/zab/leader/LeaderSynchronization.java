@@ -85,7 +85,7 @@ final class LeaderSynchronization {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             finish(link, trunc.entries(), upTo, "TRUNC");
         } else if (plan instanceof SyncPlan.FromLog fromLog && !hasLogFailed) {
-            sync.logPart = new LearnerState.LogPart(fromLog.upTo());
+            sync.logPart = new LearnerState.LogPart(fromLog.upTo(), upTo);
             readNext(link, sync);
         } else {
             beginSnapshot(link, sync);
@@ -131,6 +131,7 @@ final class LeaderSynchronization {
     /** Sends the next snapshot chunk or batch of entries, now that the connection has written the previous one. */
     void linkWritable(LearnerLink link) {
         if (link.state() instanceof LearnerState.Synchronizing sync) {
+            sync.progressNanos = links.now().nanos();
             if (sync.snapshot != null) {
                 sendPiece(link, sync, sync.snapshot);
             } else if (sync.backlog != null) {
@@ -176,7 +177,7 @@ final class LeaderSynchronization {
                     PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entry.payload().length());
         }
         if (part.sentHeapBytes > history.memory().treeLimitBytes()) {
-            // A learner has room for as much as a second tree.
+            // ZooKeeper and older releases buffer the whole DIFF.
             hasLogFailed = true;
             links.drop(link, "the missing part of the log is too large for its heap; a snapshot is needed");
             return;
@@ -291,7 +292,8 @@ final class LeaderSynchronization {
     }
 
     private boolean dropIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
-        boolean hasLost = hasLost(sync);
+        boolean hasLost =
+                hasLost(sync) || (sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot));
         if (hasLost) {
             links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
         }

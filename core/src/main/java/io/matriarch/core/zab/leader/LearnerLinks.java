@@ -303,6 +303,10 @@ final class LearnerLinks {
         }
     }
 
+    Now now() {
+        return clock.now();
+    }
+
     private void dispatch(LearnerLink link, QuorumPacket packet) {
         LearnerState state = link.state();
         if (state == LearnerState.Greeting.CONNECTED) {

@@ -32,6 +32,8 @@ sealed interface LearnerState
     /** The learner is being sent what it lacks, followed by NEWLEADER. Transactions committed meanwhile stay pinned in memory. */
     final class Synchronizing implements LearnerState {
         final long heardNanos;
+        /** When the connection last took a part of the history. */
+        long progressNanos;
         /** Whether the learner is sent a snapshot instead of a DIFF. */
         boolean takesSnapshot;
         /** The value of {@code History.appliedBytes()} when the synchronization started. */
@@ -55,6 +57,7 @@ sealed interface LearnerState
 
         Synchronizing(AwaitingHistory before, boolean takesSnapshot, long appliedBytesBefore) {
             this.heardNanos = before.heardNanos;
+            this.progressNanos = before.heardNanos;
             this.sentThrough = before.logEnd;
             this.takesSnapshot = takesSnapshot;
             this.appliedBytesBefore = appliedBytesBefore;
@@ -71,12 +74,16 @@ sealed interface LearnerState
     /** A read of the log up to {@code upTo}. Once DIFF has been sent, the synchronization cannot fall back to SNAP. */
     final class LogPart {
         final Zxid upTo;
+        /** The last commit when the read started. Only later ones make the recent commits grow. */
+        final Zxid startedAt;
+
         boolean isDiffSent;
 
         /** The estimated heap that the entries sent so far take at the learner, which keeps them until NEWLEADER. */
         long sentHeapBytes;
 
-        LogPart(Zxid upTo) {
+        LogPart(Zxid upTo, Zxid startedAt) {
+            this.startedAt = startedAt;
             this.upTo = upTo;
         }
     }

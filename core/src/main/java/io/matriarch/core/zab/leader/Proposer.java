@@ -26,7 +26,7 @@ final class Proposer {
     /** The maximum number of held requests. A rollover normally takes a few milliseconds. */
     private static final int MAX_HELD = 100_000;
 
-    private final TxnPreparation preparation;
+    private TxnPreparation preparation;
     private final History history;
     private final StepClock clock;
     private final LeaderSessions sessions;
@@ -84,6 +84,10 @@ final class Proposer {
     /** Holds all requests until {@link #resume} is called. */
     void hold() {
         isHolding = true;
+    }
+
+    void replacePreparation(TxnPreparation other) {
+        preparation = other;
     }
 
     boolean isHolding() {

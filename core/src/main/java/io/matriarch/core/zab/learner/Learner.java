@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.learner;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -7,6 +8,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.KeeperService;
+import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.leader.LeaderHeartbeats;
 import io.matriarch.core.zab.leader.ObserverMaster;
@@ -44,6 +46,11 @@ public final class Learner implements ZabRole {
     /** The limit on packets buffered while the tree is reloaded. A Matriarch leader sends fewer before UPTODATE. */
     private static final int MAX_PACKETS_DURING_RELOAD = 100_000;
 
+    /** What the host may still deliver after it has stopped reading. */
+    private static final int READ_AHEAD_BYTES = 4 << 20;
+
+    private static final int PACKET_BYTES = 64;
+
     private final ZabContext zab;
     private final PacketSender packets;
     private final EffectSink out;
@@ -66,6 +73,8 @@ public final class Learner implements ZabRole {
     private final PingResponder echoes;
     private final LeaderTimeout watch;
     private final KeepAlives keepAlives;
+    private final MemoryReports reports;
+    private boolean isSnapshotBehind;
     private final TransferForwarding transfers;
 
     /**
@@ -89,6 +98,7 @@ public final class Learner implements ZabRole {
         this.lastHeardNanos = zab.now().nanos();
         this.transfers = new TransferForwarding(zab, link);
         this.echoes = new PingResponder(zab.limits(), zab.clock(), zab.history(), zab.packets(), link, this::touches);
+        this.reports = new MemoryReports(zab, link);
         this.keepAlives = new KeepAlives(zab, link);
         this.watch = new LeaderTimeout(zab, link, echoes);
     }
@@ -260,6 +270,43 @@ public final class Learner implements ZabRole {
             return;
         }
         synchronization.reloaded();
+        receiveHeld();
+    }
+
+    @Override
+    public void snapshotPieceWritten(long snapshotId) {
+        if (synchronization.isAwaitingDisk() && !exit.isDue()) {
+            lastHeardNanos = clock.now().nanos(); // the leader is waiting for this server
+            synchronization.snapshotPieceWritten(snapshotId);
+            if (!synchronization.isAwaitingDisk()) {
+                receiveHeld();
+            }
+        }
+    }
+
+    @Override
+    public void snapshotPressure(Pressure pressure) {
+        if (!isServing()) {
+            return;
+        }
+        if (synchronization.leaderSupports(Capabilities.LIMITS_TREE)) {
+            reports.reportTreeLimit();
+        }
+        if (synchronization.leaderSupports(Capabilities.CUMULATIVE) && !end.isObserverMaster()) {
+            reports.report(pressure);
+        } else {
+            isSnapshotBehind = pressure != Pressure.NONE;
+        }
+    }
+
+    @Override
+    public boolean isSaturated() {
+        return isSnapshotBehind
+                || heldBytes > zab.history().buffers().shareBytes()
+                || heldPackets.size() > MAX_PACKETS_DURING_RELOAD / 2;
+    }
+
+    private void receiveHeld() {
         heldBytes = 0;
         while (!heldPackets.isEmpty() && !exit.isDue()) {
             received(link, heldPackets.removeFirst());
@@ -312,7 +359,7 @@ public final class Learner implements ZabRole {
     }
 
     private void dispatch(QuorumPacket packet) {
-        if (synchronization.isReloading()) {
+        if (synchronization.isAwaitingDisk()) {
             hold(packet);
         } else if (packet.type() == PacketType.KEEPERMEMBERS && synchronization.leaderSupports(Capabilities.KEEPER)) {
             keeperMembersReceived(KeeperMembers.decode(packet.data()));
@@ -361,9 +408,9 @@ public final class Learner implements ZabRole {
 
     private void hold(QuorumPacket packet) {
         Bytes data = packet.data();
-        heldBytes += data == null ? 0 : data.length();
+        heldBytes += HeapEstimate.ofArray(PACKET_BYTES + (data == null ? 0L : data.length()));
         if (heldPackets.size() == MAX_PACKETS_DURING_RELOAD
-                || heldBytes > zab.history().memory().budget().transactionBufferBytes()) {
+                || heldBytes > zab.history().buffers().tailLimitBytes() + READ_AHEAD_BYTES) {
             exit.because(end + " sent too much data while the database was reloading");
         } else {
             heldPackets.addLast(packet);

@@ -40,6 +40,7 @@ final class LearnerSynchronization {
         DISCOVERY,
         SYNCHRONIZATION,
         RELOADING,
+        WRITING,
         AWAITING_UPTODATE,
         DONE
     }
@@ -131,7 +132,11 @@ final class LearnerSynchronization {
         return phase == Phase.DISCOVERY;
     }
 
-    /** Whether the tree is being rebuilt from disk. The caller must buffer packets meanwhile. */
+    /** Whether the tree is being read from disk or written to it. The caller must buffer packets meanwhile. */
+    boolean isAwaitingDisk() {
+        return phase == Phase.RELOADING || phase == Phase.WRITING;
+    }
+
     boolean isReloading() {
         return phase == Phase.RELOADING;
     }
@@ -153,7 +158,8 @@ final class LearnerSynchronization {
             case DISCOVERY -> discovery(packet);
             case SYNCHRONIZATION -> synchronization(packet);
             case AWAITING_UPTODATE -> awaitUpToDate(packet);
-            case RELOADING, DONE -> throw new IllegalStateException(PacketType.name(packet.type()) + " in " + phase);
+            case RELOADING, WRITING, DONE ->
+                throw new IllegalStateException(PacketType.name(packet.type()) + " in " + phase);
         }
     }
 
@@ -173,6 +179,17 @@ final class LearnerSynchronization {
             takeOver();
         } else {
             exit.because("the log is unreadable after truncation");
+        }
+    }
+
+    /** Continues to write the incoming tree, and adopts it after the last piece. */
+    void snapshotPieceWritten(long snapshotId) {
+        IncomingTree unwritten = buffer.unwritten();
+        if (phase == Phase.WRITING && unwritten != null && unwritten.snapshotId() == snapshotId) {
+            unwritten.writeNext();
+            if (unwritten.isWritten()) {
+                takeOver();
+            }
         }
     }
 
@@ -203,7 +220,7 @@ final class LearnerSynchronization {
         }
         if (leaderSupports(Capabilities.LIMITS_TREE)) {
             packets.send(
-                    link, new TreeLimit(zab.self(), history.memory().budget().treeLimitBytes()).packet());
+                    link, new TreeLimit(zab.self(), history.memory().ledger().treeLimitBytes()).packet());
         }
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
         isUnverified = zab.isHistoryUnshared() && history.identity().isLeaderUnverified() && !leaderEnsemble.isKnown();
@@ -239,6 +256,10 @@ final class LearnerSynchronization {
             case PacketType.NEWLEADER -> newLeader(packet);
             default -> {} // Compat: other packets, notably PING, are ignored here (ZAB-3)
         }
+        if (phase == Phase.SYNCHRONIZATION && !exit.isDue() && !buffer.compact()) {
+            history.distrust();
+            exit.because("the transactions after TRUNC do not fit into the heap; a snapshot is needed");
+        }
     }
 
     private void newLeader(QuorumPacket packet) {
@@ -246,6 +267,7 @@ final class LearnerSynchronization {
             throw new MalformedException(
                     "NEWLEADER " + new Zxid(packet.zxid()) + " before the history of epoch " + epoch);
         }
+        buffer.completeSnapshot();
         if (isSnapshotOfAnotherHistory()) {
             refuse("its snapshot has none of this server's top-level znodes");
             return;
@@ -258,6 +280,12 @@ final class LearnerSynchronization {
         if (configurations.mayChange() && configuration != null && configuration.length() > 1) {
             offered = Configurations.parse(configuration);
         }
+        IncomingTree unwritten = buffer.unwritten();
+        if (unwritten != null) {
+            phase = Phase.WRITING;
+            unwritten.writeNext();
+            return;
+        }
         Zxid cut = buffer.truncateTo();
         retained = RetainedLog.of(zab, buffer, epoch);
         boolean isLonger = cut != null && history.lastLogged().isAfter(cut);
@@ -269,6 +297,9 @@ final class LearnerSynchronization {
             }
             if (history.truncate(cut)) {
                 phase = Phase.RELOADING;
+                if (!history.hasRoomFor(history.tree().heapBytes())) {
+                    history.release(clock.now());
+                }
                 history.reload(out);
                 return;
             }
@@ -293,7 +324,7 @@ final class LearnerSynchronization {
     }
 
     private void refuse(String reason) {
-        history.identity().refuseHistory(leaderEnsemble, history.lastLogged(), history.tree());
+        history.identity().refuseHistory(leaderEnsemble, history.lastLogged(), buffer.derivedId());
         exit.because(end + " belongs to another ensemble: " + reason);
     }
 
@@ -326,6 +357,13 @@ final class LearnerSynchronization {
                 phase = Phase.DONE;
             }
             default -> {}
+        }
+        // A commit in the leader's own epoch shows that a quorum has adopted its history.
+        if (phase != Phase.DONE
+                && retained == null
+                && buffer.isFull()
+                && buffer.committed().epoch() == epoch) {
+            buffer.drain();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.core.port.Effect;
+import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeLineage;
@@ -9,21 +10,29 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.TxnDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers what the leader sends between LEADERINFO and NEWLEADER. The history is not modified until NEWLEADER confirms that the data is
- * complete. If the connection closes earlier, the buffer is discarded and the old state remains (ZAB-R15).
+ * complete. If the connection closes earlier, the buffer is discarded and the old state remains (ZAB-R15). If the tree had to be
+ * released, that state is reloaded from disk (ZAB-R34).
  */
 final class SynchronizationBuffer {
+    /** A TRUNC may be followed by a leader's recent commits, whatever the heap of this server is. */
+    private static final long MIN_OVERFLOW_BYTES = DatabaseLoader.MAX_RECENT_BYTES;
+
+    private final ZabContext zab;
     private final History history;
     private final Epochs epochs;
     private final EffectSink out;
@@ -33,14 +42,22 @@ final class SynchronizationBuffer {
     private Zxid committed = Zxid.NONE;
     private Zxid last;
     private @Nullable Zxid truncateTo;
-    private @Nullable Zxid snapshotZxid;
-    private long snapshotId;
-    private DataTree.@Nullable Loader loader;
-    private @Nullable DataTree tree;
+    private @Nullable IncomingTree incoming;
+    private @Nullable OwnTree own;
+    /** Whether a proposal after the snapshot was this server's last transaction; null if none had its zxid. */
+    private @Nullable Boolean hasOwnLast;
+
+    private long bufferedBytes;
+    private boolean isSnapshot;
     private boolean isBegun;
+
+    /** The facts about this server's tree that ZAB-20 and ZAB-22 need, and that its outline lacks. */
+    private record OwnTree(
+            long digest, EnsembleId derivedId, @Nullable TreeLineage lineage) {}
 
     /** {@code isLeaderOurs} is true for a Matriarch leader, whose snapshots match their zxid exactly (ZAB-R8). */
     SynchronizationBuffer(ZabContext zab, boolean isLeaderOurs) {
+        this.zab = zab;
         this.history = zab.history();
         this.epochs = zab.epochs();
         this.out = zab.out();
@@ -71,10 +88,9 @@ final class SynchronizationBuffer {
             }
             case PacketType.SNAP -> {
                 requireOfKnownEpoch("snapshot ", new Zxid(packet.zxid()));
-                snapshotZxid = new Zxid(packet.zxid());
-                last = snapshotZxid;
-                snapshotId = history.nextSnapshotId();
-                loader = new DataTree.Loader();
+                last = new Zxid(packet.zxid());
+                isSnapshot = true;
+                incoming = new IncomingTree(history, out, last, isLeaderMatriarch, null);
             }
             default -> throw new MalformedException(PacketType.name(packet.type()) + " instead of DIFF, TRUNC or SNAP");
         }
@@ -82,21 +98,117 @@ final class SynchronizationBuffer {
 
     /** Loads a snapshot chunk and writes it to a new file. The old snapshot stays in place. */
     void snapshotPiece(SnapshotPiece piece) {
-        if (loader == null || snapshotZxid == null) {
+        if (incoming == null) {
             throw new MalformedException("snapshot data without a preceding SNAP");
         }
-        loader.accept(piece);
-        SnapshotPiece stored = piece;
-        if (piece instanceof SnapshotPiece.End) {
-            DataTree complete = loader.finish(snapshotZxid);
-            tree = complete;
-            loader = null;
-            // The end marker has a digest on disk but not on the wire (ZAB-9). Omit it for a fuzzy snapshot, which may
-            // contain later transactions: its digest would describe a state that no server ever had.
-            stored =
-                    isLeaderMatriarch ? new SnapshotPiece.End(snapshotZxid, complete.digest()) : SnapshotPiece.End.BARE;
+        incoming.accept(piece);
+        makeRoomFor(incoming);
+    }
+
+    private void makeRoomFor(IncomingTree next) {
+        history.setIncomingBytes(next.heapBytes());
+        if (!history.hasRoomFor(next.heapBytes())) {
+            release();
         }
-        out.emit(new Effect.WriteSnapshot(snapshotId, snapshotZxid, stored));
+    }
+
+    private void release() {
+        own = ownTree();
+        history.release(clock.now());
+    }
+
+    private OwnTree ownTree() {
+        if (own == null) {
+            DataTree tree = history.tree();
+            own = new OwnTree(
+                    tree.digest(),
+                    history.identity().derivedId(history.lastLogged(), tree),
+                    isSnapshot && zab.hasUnconfirmedWrites() ? new TreeLineage(tree) : null);
+        }
+        return own;
+    }
+
+    /** The ID that this server takes if it refuses the leader's history. */
+    EnsembleId derivedId() {
+        return ownTree().derivedId;
+    }
+
+    /** Whether the buffered proposals exceed the limit of the log tail. */
+    boolean isFull() {
+        return bufferedBytes > history.buffers().tailLimitBytes();
+    }
+
+    /**
+     * Keeps the buffer within its limit before NEWLEADER, by applying committed proposals to the incoming tree.
+     *
+     * @return false if the buffer overflows and there is no tree to apply them to
+     */
+    boolean compact() {
+        if (!isFull() || !hasCommitted()) {
+            return true;
+        }
+        if (incoming == null) {
+            Zxid end = truncateTo == null ? history.lastLogged() : truncateTo;
+            if (history.lastInTree().isAfter(end)) {
+                return bufferedBytes <= MIN_OVERFLOW_BYTES;
+            }
+            IncomingTree next = new IncomingTree(history, out, end, isLeaderMatriarch, history.tree());
+            List<Proposal> pending = List.copyOf(history.pending());
+            release();
+            pending.stream().filter(proposal -> !proposal.zxid().isAfter(end)).forEach(next::apply);
+            incoming = next;
+        }
+        applyCommitted(incoming);
+        return true;
+    }
+
+    /**
+     * ZAB-R35: installing a snapshot deletes the log, so the snapshot must include every committed transaction that this server may have
+     * acknowledged. The snapshot of a new leader can be older than its log.
+     */
+    void completeSnapshot() {
+        if (incoming != null && hasCommitted()) {
+            boolean mayHaveLogged = history.lastLogged().isAfter(incoming.zxid())
+                    || proposals.getFirst().zxid().epoch() < epochs.accepted();
+            if (mayHaveLogged || !incoming.isWritten()) {
+                applyCommitted(incoming);
+            }
+        }
+    }
+
+    private void applyCommitted(IncomingTree next) {
+        if (next.tree() == null) {
+            throw new MalformedException("a commit in the middle of a snapshot");
+        }
+        while (hasCommitted()) {
+            next.apply(takeFirst());
+            makeRoomFor(next);
+        }
+    }
+
+    private boolean hasCommitted() {
+        return !proposals.isEmpty() && !proposals.getFirst().zxid().isAfter(committed);
+    }
+
+    private Proposal takeFirst() {
+        Proposal first = proposals.removeFirst();
+        bufferedBytes -= ReplicationMemory.bytesOf(first.entry());
+        return first;
+    }
+
+    /** Logs and applies commits that follow NEWLEADER. A reconfiguration waits for UPTODATE, because it may end the role. */
+    void drain() {
+        if (history.pending().stream().anyMatch(SynchronizationBuffer::isReconfiguration)) {
+            return;
+        }
+        while (hasCommitted() && !isReconfiguration(proposals.getFirst())) {
+            history.append(takeFirst());
+            history.commitAll(clock.now());
+        }
+    }
+
+    private static boolean isReconfiguration(Proposal proposal) {
+        return proposal.txn().header().type() == OpCode.RECONFIG;
     }
 
     /** Buffers a proposal. Proposals that the base already contains are skipped (ZAB-R18). */
@@ -111,6 +223,13 @@ final class SynchronizationBuffer {
         requireOfKnownEpoch("proposal ", zxid);
         last = zxid;
         proposals.addLast(proposal);
+        long heapBytes = ReplicationMemory.bytesOf(proposal.entry());
+        history.buffers().admit(heapBytes);
+        bufferedBytes += heapBytes;
+        if (isSnapshot && zxid.equals(history.lastLogged())) {
+            TxnDigest digest = proposal.txn().digest();
+            hasOwnLast = digest == null || digest.value() == ownTree().digest;
+        }
     }
 
     /** The leader's history cannot reach beyond its own epoch, which this server has just accepted. */
@@ -139,51 +258,50 @@ final class SynchronizationBuffer {
 
     /** Whether the base is known and its snapshot, if any, has arrived completely. */
     boolean isComplete() {
-        return isBegun && (snapshotZxid == null || tree != null);
+        return isBegun && (incoming == null || incoming.tree() != null);
     }
 
+    /** The zxid of a TRUNC; null if there was none, or if a snapshot replaces the log anyway. */
     @Nullable
     Zxid truncateTo() {
-        return truncateTo;
+        return incoming == null ? truncateTo : null;
     }
 
     /** Whether the received history visibly includes this server's, all of which must be in its tree (ZAB-22). */
     boolean includesOwnHistory() {
-        Zxid own = history.lastLogged();
+        DataTree tree = tree();
         if (tree == null) {
-            return truncateTo == null || !own.isAfter(truncateTo);
+            return truncateTo == null || !history.lastLogged().isAfter(truncateTo);
         }
-        // The snapshot of a new leader can be older than its log.
-        for (Proposal proposal : proposals) {
-            if (proposal.zxid().equals(own)) {
-                TxnDigest digest = proposal.txn().digest();
-                return digest == null || digest.value() == history.tree().digest();
-            }
-        }
-        return TreeLineage.includes(tree, history.tree());
+        TreeLineage lineage = ownTree().lineage;
+        return hasOwnLast != null ? hasOwnLast : lineage != null && lineage.isIncludedIn(tree);
     }
 
     /** Replaces this server's history with the snapshot, if one was received. */
     void installSnapshot() {
-        if (tree != null && snapshotZxid != null) {
-            boolean hasFollowers = committed.isAfter(snapshotZxid) && !isLeaderMatriarch;
-            tree.exactFrom(hasFollowers ? committed : snapshotZxid);
-            history.replace(clock.now(), tree, snapshotId, snapshotZxid);
-            history.showConfig(clock.now()); // the snapshot contains the leader's /zookeeper/config (ZAB-D22)
-            snapshotZxid = null;
+        if (incoming != null) {
+            incoming.install(clock.now(), committed);
+            incoming = null;
+            own = null;
         }
     }
 
     /** The tree of the complete snapshot; null if there is none. */
     @Nullable
     DataTree tree() {
-        return tree;
+        return isSnapshot && incoming != null ? incoming.tree() : null;
+    }
+
+    /** The incoming tree if its file has yet to be written; otherwise null. */
+    @Nullable
+    IncomingTree unwritten() {
+        return incoming == null || incoming.isWritten() ? null : incoming;
     }
 
     /** Logs the committed proposals that are not in the log yet. Uncommitted proposals stay in the buffer. */
     void logCommitted() {
-        while (!proposals.isEmpty() && !proposals.peekFirst().zxid().isAfter(committed)) {
-            Proposal next = proposals.removeFirst();
+        while (hasCommitted()) {
+            Proposal next = takeFirst();
             if (next.zxid().isAfter(history.lastLogged())) {
                 history.append(next);
             }
@@ -212,8 +330,13 @@ final class SynchronizationBuffer {
 
     /** Discards a partially received snapshot after the connection has closed. */
     void abandon() {
-        if (snapshotZxid != null) {
-            out.emit(new Effect.AbandonSnapshot(snapshotId));
+        proposals.clear();
+        if (incoming != null) {
+            incoming.abandon();
+            incoming = null;
+        }
+        if (history.isReleased() && !history.isReloading()) {
+            history.reload(out);
         }
     }
 }

@@ -111,9 +111,9 @@ public final class EnsembleIdentity {
     }
 
     /** Records that a leader with the ID {@code leader} sent another history, from which this one now separates. */
-    public void refuseHistory(EnsembleId leader, Zxid last, DataTree tree) {
+    public void refuseHistory(EnsembleId leader, Zxid last, EnsembleId derived) {
         hasRefusedHistory = true;
-        EnsembleId derived = derivedId(last, tree);
+
         // The leader may have received the derived ID from this server, without the history.
         adopt(derived.equals(leader) ? idOf(mix(derived.value(), last.value())) : derived);
     }

@@ -2,6 +2,7 @@ package io.matriarch.core.zab.log;
 
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
@@ -11,6 +12,7 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeOutline;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
@@ -46,6 +48,10 @@ public final class History {
 
     private boolean isTrusted;
     private boolean isReloading;
+    /** Whether {@link #tree} is only an outline, until a snapshot or a reload replaces it. */
+    private boolean isReleased;
+
+    private long appendedHeapBytes;
     private @Nullable Damage damage;
 
     /** Whether a quorum has rejected this server's tree. */
@@ -119,6 +125,15 @@ public final class History {
 
     public MemoryLimits memory() {
         return database.memory();
+    }
+
+    public ReplicationMemory buffers() {
+        return database.replication();
+    }
+
+    /** The total {@link ReplicationMemory#bytesOf} of all entries that this process has appended. */
+    public long appendedHeapBytes() {
+        return appendedHeapBytes;
     }
 
     public EnsembleIdentity identity() {
@@ -195,6 +210,9 @@ public final class History {
         if (!isDiskBehind) {
             gate.append(proposal.entry(), digestAlarm.verified());
         }
+        long heapBytes = ReplicationMemory.bytesOf(proposal.entry());
+        buffers().admit(heapBytes);
+        appendedHeapBytes += heapBytes;
         pending.addLast(proposal);
         lastLogged = proposal.zxid();
     }
@@ -298,6 +316,8 @@ public final class History {
     public @Nullable String whyUnusable() {
         if (isReloading) {
             return "the database is being reloaded";
+        } else if (isReleased) {
+            return "the tree was released";
         } else if (damage != null) {
             return "the history is damaged";
         }
@@ -310,6 +330,30 @@ public final class History {
         lastLogged = to;
     }
 
+    /** Charges the ledger for a second tree that is being built; 0 when there is none. */
+    public void setIncomingBytes(long bytes) {
+        database.setIncomingBytes(bytes);
+    }
+
+    /** Whether a second tree of this size fits next to the current one. Releasing a tree without znodes would gain nothing. */
+    public boolean hasRoomFor(long treeBytes) {
+        return isReleased
+                || tree().isBare()
+                || tree().heapBytes() + treeBytes <= buffers().treeRoomBytes();
+    }
+
+    /** Frees the tree and the entries in memory. The disk is unchanged. Only a snapshot or a reload may follow (ZAB-R34). */
+    public void release(Now now) {
+        isReleased = true;
+        pending.clear();
+        recentCommits = newWindow(lastLogged);
+        takeTree(now, TreeOutline.of(tree()));
+    }
+
+    public boolean isReleased() {
+        return isReleased;
+    }
+
     /** Starts rebuilding the tree from disk after a truncation or repair. The tree must not be used until that completes. */
     public void reload(EffectSink out) {
         isReloading = true;
@@ -318,7 +362,7 @@ public final class History {
 
     /** Replaces a history that has no znodes with a new database, which is then reloaded (ZAB-23). */
     public void discard(EffectSink out) {
-        if (!tree().isBare()) {
+        if (isReleased || !tree().isBare()) {
             throw new IllegalStateException("cannot discard a history with " + tree().nodeCount() + " znodes");
         }
         gate.discardHistory(tree().hasEverHadZnodes());
@@ -328,6 +372,11 @@ public final class History {
         lastCommittedEpoch = 0;
         isDiskBehind = false;
         reload(out);
+    }
+
+    /** Whether the tree is released or being reloaded, so that no decision may rely on it. */
+    public boolean lacksTree() {
+        return isReleased || isReloading;
     }
 
     public boolean isReloading() {
@@ -347,7 +396,13 @@ public final class History {
         lastLogged = recovered.lastLogged();
         lastInTree = lastLogged;
         base = recovered.snapshotZxid();
-        isTrusted = recovered.isTrusted();
+        // The disk does not record that a leader or a quorum has rejected the history.
+        isTrusted = recovered.isTrusted() && (isTrusted || !isReleased);
+        if (isReleased && lastCommitted.isAfter(lastLogged)) {
+            lastCommitted = lastLogged; // the disk was behind, or is damaged
+        }
+        isReleased = false;
+        isDiskBehind = false;
         damage = recovered.damage();
         recentCommits = windowOf(recovered);
         appliedCount = Math.max(appliedCount, recovered.replayedCount());
@@ -377,6 +432,7 @@ public final class History {
         isTrusted = true;
         damage = null;
         isRejected = false;
+        isReleased = false;
         isDiskBehind = false;
     }
 
@@ -475,7 +531,9 @@ public final class History {
 
     private RecentCommits newWindow(Zxid start) {
         return new RecentCommits(
-                start, config.windowEntries(), memory().budget().catchUpBytes());
+                start,
+                config.windowEntries(),
+                isPinned -> isPinned ? buffers().tailLimitBytes() : buffers().shareBytes());
     }
 
     private RecentCommits windowOf(Recovered recovered) {

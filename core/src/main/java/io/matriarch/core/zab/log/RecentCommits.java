@@ -24,18 +24,23 @@ public final class RecentCommits {
     private static final int ENTRY_BYTES = 80;
 
     private final int maxEntries;
-    private final long maxHeapBytes;
+    private final HeapLimit limit;
     private final Deque<LogEntry> entries = new ArrayDeque<>();
     private Zxid base;
     private long sizeBytes;
     private long heapBytes;
     private int pins;
 
+    /** The current limit of the heap use. */
+    interface HeapLimit {
+        long bytes(boolean isPinned);
+    }
+
     /** {@code maxEntries} applies only while the window is not pinned. */
-    RecentCommits(Zxid base, int maxEntries, long maxHeapBytes) {
+    RecentCommits(Zxid base, int maxEntries, HeapLimit limit) {
         this.base = base;
         this.maxEntries = maxEntries;
-        this.maxHeapBytes = maxHeapBytes;
+        this.limit = limit;
     }
 
     public Zxid base() {
@@ -108,7 +113,8 @@ public final class RecentCommits {
     }
 
     private boolean isOverfull() {
-        return heapBytes > maxHeapBytes || (pins == 0 && (entries.size() > maxEntries || sizeBytes > MAX_BYTES));
+        return heapBytes > limit.bytes(pins > 0)
+                || (pins == 0 && (entries.size() > maxEntries || sizeBytes > MAX_BYTES));
     }
 
     private static long heapBytesOf(LogEntry entry) {

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.role;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * (DISK-4).
  */
 public final class Snapshots {
+    /** Writers do not wait for a snapshot that has made no progress for this long. */
+    private static final int STALL_MILLIS = 2_000;
+
+    private final StepClock clock;
     private final History history;
     private final DurabilityGate gate;
     private final EffectSink out;
@@ -35,6 +40,8 @@ public final class Snapshots {
         final FrozenTree view;
         final Zxid zxid;
         boolean isEndWritten;
+        boolean isRequested;
+        long progressNanos;
 
         Running(long id, DataTree tree) {
             this.id = id;
@@ -48,6 +55,7 @@ public final class Snapshots {
      * Takes a snapshot after at most {@code snapCount} transactions (at least 2) or {@code snapSizeBytes} bytes (0 or less for no limit).
      */
     public Snapshots(ZabContext zab, int snapCount, long snapSizeBytes, Random random) {
+        this.clock = zab.clock();
         this.history = zab.history();
         this.gate = zab.gate();
         this.out = zab.out();
@@ -66,9 +74,32 @@ public final class Snapshots {
         if (running != null || !(isWanted || pace.isDue(appliedCount, appliedBytes))) {
             return;
         }
-        isWanted = false;
         pace.begun(appliedCount, appliedBytes);
         begin();
+        isWanted = false;
+    }
+
+    /** Abandons the running snapshot if it retains a replaced tree or too many old versions. Returns the pressure that remains. */
+    public Pressure limitMemory() {
+        Running current = running;
+        if (current == null) {
+            return Pressure.NONE;
+        }
+        if (current.tree == history.tree()) {
+            if (!history.buffers().isExceededBy(current.view)) {
+                return clock.now().millisSince(current.progressNanos) > STALL_MILLIS
+                        ? Pressure.NONE
+                        : history.buffers().pressure(current.view);
+            }
+            out.trace(new TraceEvent.Warning(
+                    TraceEvent.Topic.STORAGE,
+                    "Abandoning the snapshot at " + current.zxid + ": it retains "
+                            + (current.view.retainedBytes() >> 10)
+                            + " KB of overwritten data. Check the disk, or raise -Xmx."));
+            isWanted |= current.isRequested;
+        }
+        abandon();
+        return Pressure.NONE;
     }
 
     /** Requests a snapshot. It starts once the server is serving and any running snapshot has finished. */
@@ -84,6 +115,7 @@ public final class Snapshots {
         gate.rollLog();
         Running begun = new Running(history.nextSnapshotId(), history.tree());
         running = begun;
+        begun.isRequested = isWanted;
         out.trace(new TraceEvent.SnapshotTaken(begun.zxid, false));
         writeNext(begun);
     }
@@ -118,6 +150,7 @@ public final class Snapshots {
         if (piece == null) {
             throw new IllegalStateException("read past the end of a snapshot");
         }
+        current.progressNanos = clock.now().nanos();
         current.isEndWritten = piece instanceof SnapshotPiece.End;
         out.emit(new Effect.WriteSnapshot(current.id, current.zxid, piece));
     }

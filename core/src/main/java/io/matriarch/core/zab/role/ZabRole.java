@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.role;
 
+import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.wire.ServerId;
@@ -50,6 +51,17 @@ public interface ZabRole extends LinkOwner {
 
     /** Called after the tree was rebuilt from disk. */
     default void reloaded() {}
+
+    /** Called when storage has written a piece of any snapshot. */
+    default void snapshotPieceWritten(long snapshotId) {}
+
+    /** Receives the memory pressure of this server's own snapshot in each step. */
+    default void snapshotPressure(Pressure pressure) {}
+
+    /** Whether the host should stop reading from the leader for now. */
+    default boolean isSaturated() {
+        return false;
+    }
 
     default void timePassed(Now now) {}
 

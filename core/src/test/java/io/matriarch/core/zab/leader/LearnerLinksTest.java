@@ -105,7 +105,8 @@ class LearnerLinksTest {
         ScriptedLearner fast = server.leadsWith(2).get(0);
         ScriptedLearner slow = server.learner(1).followerInfo(1).ackEpoch(1, z(1, 2));
         for (int counter = 1; counter <= 500; counter++) {
-            fast.forwards(7, counter, ScriptedClient.create("/a", 0)).ack(z(2, counter));
+            fast.forwards(7, counter, ScriptedClient.create("/a", 0))
+                    .ack(server.status().lastLogged());
         }
         assertThat(slow.ackNewLeader().got()).endsWith("NEWLEADER (2,0)", "CLOSED");
     }

@@ -22,7 +22,7 @@ class RecentCommitsTest {
 
     @Test
     void theNewestEntriesAreKeptAndTheBasePrecedesThem() {
-        RecentCommits window = new RecentCommits(Zxid.ZERO, 2, Long.MAX_VALUE);
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 2, isPinned -> Long.MAX_VALUE);
         entries(1, 1, 5).forEach(window::add);
         assertThat(window.between(Zxid.ZERO, z(1, 5))).isEqualTo(entries(1, 4, 5));
         assertThat(window.floor(z(1, 3))).isEqualTo(z(1, 3));
@@ -31,14 +31,14 @@ class RecentCommitsTest {
 
     @Test
     void payloadsMayFillTheByteLimitButNotExceedIt() {
-        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, Long.MAX_VALUE);
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, isPinned -> Long.MAX_VALUE);
         addThree(window, (int) (RecentCommits.MAX_BYTES / 2));
         assertThat(window.base()).isEqualTo(z(1, 1));
     }
 
     @Test
     void entriesAreRetainedUntilTheLastPinIsReleased() {
-        RecentCommits window = new RecentCommits(Zxid.ZERO, 1, Long.MAX_VALUE);
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 1, isPinned -> Long.MAX_VALUE);
         window.pin();
         window.pin();
         addThree(window, 1);
@@ -53,7 +53,7 @@ class RecentCommitsTest {
     @ParameterizedTest
     @CsvSource({"25000, 1", "0, 3"})
     void theHeapLimitAppliesToAPinnedWindow(long maxHeapBytes, int evicted) {
-        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, maxHeapBytes);
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, isPinned -> maxHeapBytes);
         window.pin();
         addThree(window, 10_000);
         assertThat(window.base()).isEqualTo(z(1, evicted));

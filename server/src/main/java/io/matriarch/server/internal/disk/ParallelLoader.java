@@ -3,7 +3,9 @@ package io.matriarch.server.internal.disk;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * other calls run on the caller's thread, after the background thread has finished.
  */
 public final class ParallelLoader implements RecoverySink, AutoCloseable {
-    /** The maximum number of queued pieces, each of 256 znodes. */
-    private static final int MAX_WAITING = 32;
+    /** The limit of the queued pieces, in bytes. A larger piece waits until the queue is empty. */
+    private static final int MAX_WAITING = 2 << 20;
+
+    private static final int RECORD_BYTES = 160;
 
     private final RecoverySink loader;
     private final Semaphore room = new Semaphore(MAX_WAITING);
@@ -50,8 +54,9 @@ public final class ParallelLoader implements RecoverySink, AutoCloseable {
         if (piece instanceof SnapshotPiece.End) {
             awaitAll();
         } else {
-            room.acquireUninterruptibly();
-            executor.execute(() -> take(piece));
+            int bytes = bytesOf(piece);
+            room.acquireUninterruptibly(bytes);
+            executor.execute(() -> take(piece, bytes));
         }
         Throwable failed = failure;
         if (failed instanceof Error error) {
@@ -64,7 +69,18 @@ public final class ParallelLoader implements RecoverySink, AutoCloseable {
         }
     }
 
-    private void take(SnapshotPiece piece) {
+    private static int bytesOf(SnapshotPiece piece) {
+        long bytes = RECORD_BYTES;
+        if (piece instanceof SnapshotPiece.Nodes nodes) {
+            for (NodeRecord node : nodes.nodes()) {
+                Bytes data = node.data();
+                bytes += RECORD_BYTES + node.path().length() + (data == null ? 0 : data.length());
+            }
+        }
+        return (int) Math.min(MAX_WAITING, bytes);
+    }
+
+    private void take(SnapshotPiece piece, int bytes) {
         try {
             if (failure == null) {
                 loader.snapshotPiece(piece);
@@ -72,7 +88,7 @@ public final class ParallelLoader implements RecoverySink, AutoCloseable {
         } catch (RuntimeException | Error e) {
             failure = e;
         } finally {
-            room.release();
+            room.release(bytes);
         }
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.server.internal.disk;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.server.internal.monitoring.DiskMetrics;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger(StorageThread.class);
-    private static final long ENTRY_OVERHEAD_BYTES = 64;
+    private static final long ENTRY_OVERHEAD_BYTES = 160;
 
     private final StorageLane lane;
     private final Consumer<Event> reports;
@@ -308,6 +309,12 @@ public final class StorageThread {
             lane.writeSnapshot(write);
             pendingBytes.addAndGet(-sizeOf(effect));
             reports.accept(new Event.SnapshotPieceWritten(write.snapshotId()));
+        } else if (effect instanceof Effect.CopyZnodes copy) {
+            SnapshotPiece piece = copy.znodes().read(copy.index());
+            if (piece != null) {
+                lane.writeSnapshot(new Effect.WriteSnapshot(copy.snapshotId(), copy.zxid(), piece));
+                reports.accept(new Event.SnapshotPieceWritten(copy.snapshotId()));
+            }
         } else if (effect instanceof Effect.FinishSnapshot finish) {
             lane.finishSnapshot(finish);
             reports.accept(new Event.SnapshotFinished(finish.snapshotId(), finish.zxid()));
@@ -330,13 +337,16 @@ public final class StorageThread {
 
     private static long sizeOf(Effect effect) {
         if (effect instanceof Effect.Append append) {
-            return ENTRY_OVERHEAD_BYTES + append.entry().payload().length();
+            return ENTRY_OVERHEAD_BYTES
+                    + HeapEstimate.ofArray(append.entry().payload().length());
         }
         if (effect instanceof Effect.WriteSnapshot write && write.piece() instanceof SnapshotPiece.Nodes nodes) {
             long bytes = 0;
             for (NodeRecord node : nodes.nodes()) {
                 Bytes data = node.data();
-                bytes += ENTRY_OVERHEAD_BYTES + (data == null ? 0 : data.length());
+                bytes += ENTRY_OVERHEAD_BYTES
+                        + node.path().length()
+                        + (data == null ? 0 : HeapEstimate.ofArray(data.length()));
             }
             return bytes;
         }

@@ -3,6 +3,7 @@ package io.matriarch.server.internal.host;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.ObserverLink;
@@ -197,6 +198,11 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     @Override
     public CompletableFuture<Zxid> restoreWithoutWait(DataTree tree) {
         return restore.request(tree, false);
+    }
+
+    @Override
+    public CompletableFuture<Zxid> restoreFromDisk(DataTree reserved, StoredZnodes rest, boolean waitsForLeases) {
+        return restore.request(new Event.RestoreRequested(reserved, waitsForLeases, rest));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -69,9 +70,6 @@ final class CoreLoop implements EventQueue {
     private boolean isHolding;
     private long lastLink;
 
-    /** The storage backlog, in bytes, at which a learner stops reading from its leader. */
-    private long storageLimitBytes;
-
     private long steppedNanos;
 
     /** Callbacks from the loop to the host. Called on the event loop. */
@@ -95,7 +93,7 @@ final class CoreLoop implements EventQueue {
         this.handler = handler;
         this.storage = storage;
         this.owner = owner;
-        this.storageLimitBytes = peer.inspection().memory().budget().transactionBufferBytes();
+
         add(new Event.TimePassed());
     }
 
@@ -206,6 +204,13 @@ final class CoreLoop implements EventQueue {
     }
 
     @Override
+    public long logTailLimitBytes() {
+        return peer == null
+                ? ReplicationMemory.MAX_BACKLOG_BYTES
+                : peer.buffers().tailLimitBytes();
+    }
+
+    @Override
     public long steppedNanos() {
         return steppedNanos;
     }
@@ -279,8 +284,10 @@ final class CoreLoop implements EventQueue {
         }
         // A follower whose storage falls behind stops reading from its leader, which bounds the backlog. Reads from
         // clients continue, because the core limits their requests in flight.
+        Peer core = Objects.requireNonNull(peer);
+        long storageLimitBytes = core.buffers().storageLimitBytes();
         long bound = isHolding ? storageLimitBytes / RESUME_DIVISOR : storageLimitBytes;
-        boolean isBehind = disk.pendingBytes() > bound;
+        boolean isBehind = disk.pendingBytes() > bound || core.isSaturated();
         if (isBehind != isHolding) {
             isHolding = isBehind;
             host.holdReads(isBehind);

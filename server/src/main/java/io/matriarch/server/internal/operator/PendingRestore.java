@@ -23,9 +23,13 @@ public final class PendingRestore {
      * with an {@link IllegalStateException} if the restore did not happen, or a {@link TimeoutException} if it may have.
      */
     public CompletableFuture<Zxid> request(DataTree tree, boolean waitsForLeases) {
+        return request(new Event.RestoreRequested(tree, waitsForLeases));
+    }
+
+    public CompletableFuture<Zxid> request(Event.RestoreRequested request) {
         CompletableFuture<Zxid> restored = new CompletableFuture<>();
         open = restored;
-        events.add(new Event.RestoreRequested(tree, waitsForLeases));
+        events.add(request);
         return restored;
     }
 

@@ -1,7 +1,6 @@
 package io.matriarch.core.zab.learner;
 
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.PacketSender;
@@ -33,10 +32,9 @@ public final class LearnerDefects {
                 @Advice.Argument(0) SnapshotPiece piece,
                 @Advice.FieldValue("history") History history,
                 @Advice.FieldValue("clock") StepClock clock,
-                @Advice.FieldValue("tree") DataTree tree,
-                @Advice.FieldValue("snapshotZxid") Zxid zxid) {
+                @Advice.FieldValue("incoming") IncomingTree incoming) {
             if (piece instanceof SnapshotPiece.End) {
-                history.takeSnapshot(clock.now(), tree, zxid);
+                history.takeSnapshot(clock.now(), incoming.tree(), incoming.zxid());
             }
         }
     }

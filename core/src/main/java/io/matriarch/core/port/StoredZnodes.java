@@ -1,0 +1,20 @@
+package io.matriarch.core.port;
+
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.disk.SnapshotPiece;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The znodes of a backup that is too large to load next to the current tree. They are validated, and exclude the reserved znodes. */
+public interface StoredZnodes {
+    /** The lowest ACL id of these znodes. It leaves room for those of the reserved znodes. */
+    long FIRST_ACL_ID = 16;
+
+    Map<Long, List<Acl>> acls();
+
+    int pieceCount();
+
+    /** Reads a piece; null if the restore was canceled. Blocks, so only storage may call it. */
+    SnapshotPiece.@Nullable Nodes read(int index);
+}

@@ -1,0 +1,98 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.core.database.ReplicationMemory;
+import io.matriarch.core.database.ReplicationMemory.Pressure;
+import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.Zxid;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Measures the memory that lagging followers, synchronizing members and snapshots hold. A stalled server does not count (ZAB-R36). */
+final class ReplicationPressure {
+    private static final int STALL_MILLIS = 1_000;
+    /** The log tail is measured in this many steps for each share. */
+    private static final int STEPS = 64;
+
+    private final ZabContext zab;
+    private final LearnerLinks links;
+    private final ReplicationMemory buffers;
+    /** Samples of {@code History.appendedHeapBytes()} by the last logged zxid. */
+    private final TreeMap<Zxid, Long> positions = new TreeMap<>();
+
+    private long sampledBytes;
+    private Pressure ofOwnSnapshot = Pressure.NONE;
+
+    ReplicationPressure(ZabContext zab, LearnerLinks links) {
+        this.zab = zab;
+        this.links = links;
+        this.buffers = zab.history().buffers();
+        sample();
+    }
+
+    void setOwnSnapshot(Pressure pressure) {
+        ofOwnSnapshot = pressure;
+    }
+
+    Pressure current() {
+        if (!buffers.isBounded()) {
+            return Pressure.NONE;
+        }
+        if (zab.history().appendedHeapBytes() - sampledBytes > buffers.shareBytes() / STEPS) {
+            sample();
+        }
+        Pressure highest = ofOwnSnapshot;
+        for (LearnerLink link : links.all()) {
+            Pressure pressure = Pressure.NONE;
+            if (link.state() instanceof ActiveLearner learner) {
+                pressure = ofActive(learner);
+            } else if (link.state() instanceof LearnerState.Synchronizing sync) {
+                pressure = ofSynchronizing(sync);
+            }
+            if (pressure != Pressure.NONE && zab.membership().lastSeen().member(link.sid) != null) {
+                highest = highest.max(pressure);
+            }
+        }
+        return highest;
+    }
+
+    private Pressure ofActive(ActiveLearner learner) {
+        Pressure reported = isRecent(learner.pressureNanos) ? learner.pressure : Pressure.NONE;
+        boolean isCatchingUp =
+                !learner.link.isObserver && (isRecent(learner.owesSinceNanos) || isRecent(learner.sinceNanos));
+        return isCatchingUp ? reported.max(buffers.pressure(bytesAfter(learner.ackedThrough), 1)) : reported;
+    }
+
+    private Pressure ofSynchronizing(LearnerState.Synchronizing sync) {
+        FrozenTree snapshot = sync.snapshot;
+        long tailBytes = bytesAfter(sync.logPart == null ? sync.sentThrough : sync.logPart.startedAt);
+        Pressure pressure = snapshot == null
+                ? buffers.pressure(tailBytes, 1)
+                : buffers.pressure(tailBytes, snapshot.progress()).max(buffers.pressure(snapshot));
+        if (pressure == Pressure.NONE || isRecent(sync.progressNanos)) {
+            return pressure;
+        }
+        // A learner shows no progress while it installs a snapshot.
+        return zab.now().millisSince(sync.progressNanos) < zab.limits().syncMillis() ? Pressure.HIGH : Pressure.NONE;
+    }
+
+    private boolean isRecent(long nanos) {
+        return zab.now().millisSince(nanos) < STALL_MILLIS;
+    }
+
+    private long bytesAfter(Zxid zxid) {
+        if (!zab.history().lastLogged().isAfter(zxid)) {
+            return 0;
+        }
+        Map.Entry<Zxid, Long> before = positions.floorEntry(zxid);
+        return zab.history().appendedHeapBytes() - (before == null ? positions.firstEntry() : before).getValue();
+    }
+
+    private void sample() {
+        sampledBytes = zab.history().appendedHeapBytes();
+        positions.put(zab.history().lastLogged(), sampledBytes);
+        if (positions.size() > 4 * STEPS) {
+            positions.pollFirstEntry();
+        }
+    }
+}
