@@ -15,7 +15,7 @@ import org.apache.zookeeper.data.Stat;
  * a child between the last listing and the delete of its parent.
  */
 final class CreateBlocker {
-    private static final int REFILLS_BEFORE_BLOCKING = 5;
+    private static final int REFILLS_BEFORE_BLOCKING = 3;
     private static final int MAX_REFILLS = 100;
 
     private record Original(List<ACL> acl, int blockedVersion) {}

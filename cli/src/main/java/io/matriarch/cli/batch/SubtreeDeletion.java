@@ -8,15 +8,22 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Deletes a subtree of any size, children first, while other clients may change it. It holds one {@link ChildPage} for each level and a
- * limited queue of paths. Deletes are deferred as long as possible, so an unreadable znode in a small subtree leaves all of it intact.
+ * limited queue of paths. A small subtree is read before the first delete, so an unreadable znode leaves all of it intact.
  */
 public final class SubtreeDeletion {
     private static final int MAX_QUEUED_BYTES = 2 << 20;
     private static final int BYTES_PER_PATH = 48;
+
+    /** A znode with more children is probably a queue, whose children are leaves. */
+    private static final int WIDE_CHILDREN = 10_000;
+
+    /** Far below jute.maxbuffer, because the client adds its chroot to each path. */
+    private static final int MAX_MULTI_BYTES = 64 << 10;
 
     private final ZooKeeper client;
     private final RequestWindow window;
@@ -38,6 +45,7 @@ public final class SubtreeDeletion {
 
         int fewestChildren = Integer.MAX_VALUE;
         boolean hasUnlistedChildren;
+        boolean isWide;
 
         Level(int pathLength) {
             this.pathLength = pathLength;
@@ -116,7 +124,9 @@ public final class SubtreeDeletion {
         }
         level.fewestChildren = Math.min(level.fewestChildren, page.total());
         level.hasUnlistedChildren = page.isPartial();
-        RequestWindow.forEach(page.names(), maxRequests, name -> window.stat(ChildPage.pathOf(parent, name)), child -> {
+        level.isWide |= page.isPartial() || page.total() > WIDE_CHILDREN;
+        List<String> names = level.isWide ? deleteInBatches(parent, page.names()) : page.names();
+        RequestWindow.forEach(names, maxRequests, name -> window.stat(ChildPage.pathOf(parent, name)), child -> {
             if (child.code() == Code.NONODE) {
                 return;
             }
@@ -126,6 +136,34 @@ public final class SubtreeDeletion {
                 enqueue(child.path);
             }
         });
+    }
+
+    /** Deletes children without reading them first. Returns the names in the batches that were rejected. */
+    private List<String> deleteInBatches(String parent, List<String> names)
+            throws KeeperException, InterruptedException {
+        List<String> remaining = new ArrayList<>();
+        for (int next = 0; next < names.size(); ) {
+            List<Op> ops = new ArrayList<>();
+            for (long bytes = 0; next < names.size() && ops.size() < maxRequests; next++) {
+                String path = ChildPage.pathOf(parent, names.get(next));
+                bytes += BYTES_PER_PATH + path.length();
+                if (bytes > MAX_MULTI_BYTES && !ops.isEmpty()) {
+                    break;
+                }
+                ops.add(Op.delete(path, -1));
+            }
+            try {
+                deleted += client.multi(ops).size();
+                ops.forEach(op -> blocker.deleted(op.getPath()));
+                progress.accept(deleted);
+            } catch (KeeperException.ConnectionLossException e) {
+                throw e;
+            } catch (KeeperException e) {
+                // Single requests skip a missing child, descend into a branch, or name the znode at fault.
+                remaining.addAll(names.subList(next - ops.size(), next));
+            }
+        }
+        return remaining;
     }
 
     private void enqueue(String path) throws KeeperException, InterruptedException {

@@ -123,7 +123,7 @@ final class Writes {
         return result.put("deleted", 1);
     }
 
-    /** Deletes a subtree. One that does not fit into a transaction is deleted znode by znode, with {@code path} itself last. */
+    /** Deletes a subtree. One that does not fit into a transaction is deleted in steps, with {@code path} itself last. */
     private long deleteAll(BatchClient client, String path, int version, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
         Stat stat = client.exists(path, false);

@@ -39,7 +39,7 @@ final class SubtreeCommands {
             shell.screen().printResult("", Map.of("deleted", path, "znodes", deleted));
         }
 
-        /** Deletes one znode at a time, and returns their number. */
+        /** Deletes the subtree in several transactions, and returns the number of znodes. */
         static long drain(ZooKeeper client, Screen screen, String path, int batch)
                 throws ShellException, InterruptedException {
             Progress progress = screen.progress();

@@ -214,7 +214,7 @@ class LimitChecksTest {
     @Test
     void treeSize_predictsWhetherAClientCanCreate() throws Exception {
         settings = "treeHeapPercent=1";
-        add("/large", 200_000);
+        add("/large", 500_000);
         save();
         expect(Restriction.RESTORE_SPACE, Status.WARNING);
         LimitResult result = expect(Restriction.TREE_SIZE, Status.EXCEEDED);

@@ -100,7 +100,7 @@ export default () => ({
     data.servers.filter((one) => !one.failure).forEach((one) => seen.set(one.sid, data.atMicros));
     const { from, rows: servers } = rows(data);
     return h('div.overview', answer(data.say, data.means, data.level),
-      data.warnings.length > 0 && h('ol.advice', data.warnings.map((one) => h('li', h('p', `${capital(one)}.`)))),
+      data.warnings.length > 0 && h('ol.advice', data.warnings.map((one) => h('li', h('p', capital(one).replace(/\.?$/, '.'))))),
       table('servers', ['Server', 'Role', `Leader history since ${day(from / 1000)}`,
         '#Lag|Transactions behind the leader',
         '#Fsync|Median latency of the last 256 fsyncs of the transaction log', '#Clients', '#Uptime', 'Version'], servers),

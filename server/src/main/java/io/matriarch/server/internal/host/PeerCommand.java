@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
@@ -79,10 +80,11 @@ final class PeerCommand {
     private static Map<String, Long> treeSizes(@Nullable PeerInspection core) {
         Map<String, Long> sizes = new LinkedHashMap<>();
         if (core != null) {
+            HeapLedger ledger = core.memory().ledger();
             sizes.put("znodes", (long) core.tree().nodeCount());
-            sizes.put("treeHeapBytes", core.tree().heapBytes());
+            sizes.put("treeHeapBytes", ledger.localBytes(core.tree().heapBytes()));
             if (core.memory().treeLimitBytes() != MemoryBudget.NO_LIMIT) {
-                sizes.put("treeLimitBytes", core.memory().treeLimitBytes());
+                sizes.put("treeLimitBytes", ledger.localBytes(core.memory().treeLimitBytes()));
             }
         }
         return sizes;
