@@ -218,7 +218,8 @@ class LimitChecksTest {
         save();
         expect(Restriction.RESTORE_SPACE, Status.WARNING);
         LimitResult result = expect(Restriction.TREE_SIZE, Status.EXCEEDED);
-        ClientAction create = client -> client.create("/new", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        ClientAction create =
+                client -> client.create("/new", new byte[10_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         assertThatThrownBy(() -> withClient(create)).isInstanceOf(KeeperException.BadArgumentsException.class);
         heapBytes = result.used() * 110;
         expect(Restriction.TREE_SIZE, Status.WARNING);
