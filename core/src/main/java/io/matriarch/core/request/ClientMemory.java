@@ -77,6 +77,7 @@ final class ClientMemory {
     /** Finds the slow readers, and records which watches were accepted while there was room. */
     void scan(Now now) {
         nextScanNanos = Long.MAX_VALUE;
+        output.refresh();
         boolean hasRoom = !database.memory().ledger().watches().isTight();
         for (ClientConnection link : connections.all()) {
             if (link.awaitedBytes > 0) {
@@ -97,6 +98,10 @@ final class ClientMemory {
     // --- output --------------------------------------------------------------------------------------------------
 
     private void limitOutput() {
+        output.refresh();
+        if (output.usedBytes() <= output.limitBytes()) {
+            return;
+        }
         List<Holder> holders = holders(link -> output.responseBytesOf(link) + link.unsentEventBytes);
         holders.sort(Comparator.comparingLong(each -> -each.bytes * (each.link.isSlowReader ? SLOW_WEIGHT : 1)));
         long limitBytes = output.limitBytes();

@@ -395,6 +395,7 @@ public final class ClientService {
 
         @Override
         public void applied(Now now, Txn txn, TxnResult result) {
+            window.memory().refresh();
             audit.applied(txn, result);
             intake.takeHeldIfOpen(now, outcomes.of(now, txn, result));
             memory.enforce(now);

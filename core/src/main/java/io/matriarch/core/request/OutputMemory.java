@@ -13,8 +13,21 @@ final class OutputMemory {
     private long responseBytes;
     private int connections;
 
+    // Copies from the ledger, because each response and event needs them.
+    private long sixteenth;
+    private long allowanceBytes;
+    private long maxResponseBytes;
+
     OutputMemory(HeapLedger ledger) {
         this.ledger = ledger;
+        refresh();
+    }
+
+    /** Reads the limits from the ledger again. They change with the tree. */
+    void refresh() {
+        sixteenth = ledger.limitBytes(HeapLedger.Buffer.OUTPUT) / 16;
+        allowanceBytes = Math.max(MIN_ALLOWANCE_BYTES, sixteenth / Math.max(1, connections));
+        maxResponseBytes = ledger.maxResponseBytes();
     }
 
     SharedBuffers shared() {
@@ -27,6 +40,7 @@ final class OutputMemory {
 
     void setConnections(int count) {
         connections = count;
+        refresh();
     }
 
     /** Changes the heap that only the output of {@code link} uses. */
@@ -46,16 +60,16 @@ final class OutputMemory {
 
     /** The use above which connections are closed. The last sixteenth is for the {@link #allowanceBytes}. */
     long limitBytes() {
-        return 15 * sixteenth();
+        return 15 * sixteenth;
     }
 
     /** The output that each connection may have without being counted and without waiting. */
     long allowanceBytes() {
-        return Math.max(MIN_ALLOWANCE_BYTES, sixteenth() / Math.max(1, connections));
+        return allowanceBytes;
     }
 
     long maxResponseBytes() {
-        return ledger.maxResponseBytes();
+        return maxResponseBytes;
     }
 
     /**
@@ -66,8 +80,8 @@ final class OutputMemory {
         long wanted = Math.min(bytes, maxResponseBytes());
         long held = responseBytes + shared.heapBytes() + ledger.hostOutputBytes();
         // Queued events are freed only by sending them, so they must not keep all output waiting.
-        long queued = wanted > 4 * sixteenth() ? events.heapBytes() : Math.min(events.heapBytes(), 7 * sixteenth());
-        return held + queued + wanted + Math.min(wanted, sixteenth()) - 13 * sixteenth();
+        long queued = wanted > 4 * sixteenth ? events.heapBytes() : Math.min(events.heapBytes(), 7 * sixteenth);
+        return held + queued + wanted + Math.min(wanted, sixteenth) - 13 * sixteenth;
     }
 
     /** The heap that the responses of {@code link} hold, with their part of what they share. */
@@ -81,9 +95,5 @@ final class OutputMemory {
 
     private static long shareBytes(List<SharedBuffers.Pin> pins) {
         return pins.stream().mapToLong(SharedBuffers.Pin::shareBytes).sum();
-    }
-
-    private long sixteenth() {
-        return ledger.limitBytes(HeapLedger.Buffer.OUTPUT) / 16;
     }
 }

@@ -166,7 +166,7 @@ final class SendWindow {
     }
 
     private void checkOverflow() {
-        if (memory.usedBytes() > 0 && memory.usedBytes() > memory.limitBytes()) {
+        if (memory.usedBytes() > memory.limitBytes()) {
             overflowListener.run();
         }
     }
