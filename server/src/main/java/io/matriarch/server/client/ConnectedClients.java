@@ -23,7 +23,8 @@ final class ConnectedClients {
     /** A plaintext connection on a port that also accepts TLS, which has a Netty channel. */
     private static final int CHANNEL_BYTES = 3000;
 
-    private static final int HANDSHAKE_BYTES = 40 << 10;
+    /** About 14 KB, and room for the certificates of the client. */
+    private static final int HANDSHAKE_BYTES = 24 << 10;
 
     /** The TLS records that a blocked connection keeps in direct memory, whose default limit equals the heap size. */
     private static final int TLS_DIRECT_BYTES = 48 << 10;

@@ -293,15 +293,6 @@ final class RequestMemory {
             }
         }
 
-        /** Admits the parked frame, which is now complete. It needs no further memory unless it grows when it is decoded. */
-        boolean admitParked(RequestSize size) {
-            if (admitted == answered && size.decodedBytes() == size.encodedBytes()) {
-                charge(size, parked);
-                return true;
-            }
-            return admit(size);
-        }
-
         /** Parks the complete request that is in a lane, if there is room. */
         void parkOldest() {
             if (isInLane() && charges.getFirst().bytes <= parkingBytes()) {

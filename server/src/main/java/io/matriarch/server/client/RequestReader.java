@@ -165,7 +165,7 @@ final class RequestReader implements RequestMemory.Owner {
             System.arraycopy(start.array(), start.offset(), frame, 0, filledBytes);
             readAhead.skip(filledBytes);
         }
-        boolean isReady = filledBytes == frame.length && (!account.hasParkedFrame() || account.admitParked(size));
+        boolean isReady = filledBytes == frame.length && (!account.hasParkedFrame() || account.admit(size));
         return isReady ? Bytes.wrap(frame) : null;
     }
 

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 /** The part of a connection's output that waits for later turns of the event loop, and the actions that wait for it. Core thread only. */
 final class PacedOutput {
-    /** Each turn of the event loop sends at most about this much. */
-    private static final int TURN_BYTES = 256 * 1024;
+    /** One turn is at most 256 KB. It is shorter when many clients are connected, because all of them may read at once. */
+    private static final int CHUNKS_PER_TURN = 8;
 
     /** A full socket gets this much to queue, so that it reports when it is writable again. */
     private static final int PROBE_BYTES = 1024;
@@ -54,11 +54,11 @@ final class PacedOutput {
     /**
      * Sends one turn's part of the output, or less if the socket is full.
      *
-     * @param encryptedBytes the size of each write with TLS; a blocked connection keeps the last one in direct memory
+     * @param chunkBytes the size of each write with TLS; a blocked connection keeps the last one in direct memory
      */
-    void sendTo(Conduit conduit, int encryptedBytes) {
+    void sendTo(Conduit conduit, int chunkBytes) {
         byte[] buffer = GATHERED.get();
-        long endBytes = Math.max(0, bytes - TURN_BYTES);
+        long endBytes = Math.max(0, bytes - (long) CHUNKS_PER_TURN * chunkBytes);
         boolean isFull = false;
         while (!isFull && bytes > endBytes && conduit.waitingBytes() == 0) {
             int leftBytes = (int) Math.min(buffer.length, bytes - endBytes);
@@ -71,7 +71,7 @@ final class PacedOutput {
                     queueIn(conduit, buffer, PROBE_BYTES);
                 }
             } else {
-                queueIn(conduit, buffer, Math.min(leftBytes, encryptedBytes));
+                queueIn(conduit, buffer, Math.min(leftBytes, chunkBytes));
             }
             runDueActions();
         }

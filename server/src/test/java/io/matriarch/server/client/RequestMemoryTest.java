@@ -201,4 +201,18 @@ class RequestMemoryTest {
         assertThat(memory.parkingBytes()).isEqualTo(parkingBytes);
         assertThat(memory.readLimitBytes()).isEqualTo(readLimitBytes);
     }
+
+    @Test
+    void parkedRequestsThatCompleteTogetherReachTheCoreWithinTheLimit() {
+        treeBytes = 0;
+        connect(35, 1_000_000, OpCode.SET_DATA, 1).forEach(client -> client.bytesPerRound = 10);
+        run(10 * SECOND);
+        for (Client client : clients) {
+            client.reader.take(ByteBuffer.wrap(client.request, client.position, (int) client.unsentBytes));
+        }
+        assertThat(clients.stream()
+                        .mapToLong(client -> client.unanswered * 1_000_000L)
+                        .sum())
+                .isBetween(1L, memory.limitBytes());
+    }
 }
