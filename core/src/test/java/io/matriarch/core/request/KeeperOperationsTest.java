@@ -232,7 +232,7 @@ class KeeperOperationsTest {
 
     @Test
     void aListAboveTheResponseLimitFailsInsteadOfBeingCut() {
-        restart(KEEPER, TxnLimit.NONE, new MemoryBudget(1 << 20, MemoryBudget.NO_LIMIT));
+        restart(KEEPER, TxnLimit.NONE, new MemoryBudget(800 << 10, MemoryBudget.NO_LIMIT));
         server.hasFastReaders = true;
         create("/a");
         createChildren("/a", 3_000);
