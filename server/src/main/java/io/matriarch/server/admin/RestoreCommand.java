@@ -114,7 +114,8 @@ final class RestoreCommand {
                     400, NAME, "Invalid value '" + wait + "' for wait: expected true, false or end."));
         }
         MemoryLimits memory = now.inspection().memory();
-        long heapLimitBytes = AdminPort.restoreLimitBytes(Runtime.getRuntime().maxMemory(), memory.treeLimitBytes());
+        long heapLimitBytes =
+                AdminPort.restoreLimitBytes(Runtime.getRuntime().maxMemory(), memory.overwriteLimitBytes());
         // The ledger does not count an upload, so it may take only half of the replication buffer.
         long roomBytes = memory.ledger().limitBytes(HeapLedger.Buffer.REPLICATION) / 2;
         if (!isBusy.compareAndSet(false, true)) {

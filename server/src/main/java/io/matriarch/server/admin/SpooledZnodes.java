@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the znodes of an upload in a temporary file, and makes the checks that loading them would. Ephemeral znodes are dropped. */
 final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     private static final Set<String> RESERVED = Set.of("", "/zookeeper", "/zookeeper/quota", DataTree.CONFIG);
+    /** Precedes each stored piece, because the decoder requires a root. */
+    private static final NodeRecord ROOT = new NodeRecord("", null, NodeRecord.OPEN_ACL_ID, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     /** Duplicates are searched in this many passes, each of which holds a part of the hashes. */
     private static final int PASSES = 16;
 
@@ -128,6 +130,7 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     private void append(List<NodeRecord> nodes) throws IOException {
         JuteWriter out = new JuteWriter();
         SnapshotEncoder.encode(new SnapshotPiece.Tables(Map.of(), Map.of()), out);
+        SnapshotEncoder.encodeNodes(List.of(ROOT), out);
         SnapshotEncoder.encodeNodes(nodes, out);
         nodes.forEach(node -> out.writeLong(TreeLineage.hash(node.path())));
         Bytes bytes = out.toBytes();
@@ -188,10 +191,10 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
                 records.addAll(nodes.nodes());
             }
         }
-        if (records.size() != extent.count) {
+        if (records.size() != extent.count + 1) {
             throw new StorageException(file + " has changed since it was written; check the disk");
         }
-        return new SnapshotPiece.Nodes(records);
+        return new SnapshotPiece.Nodes(records.subList(1, records.size()));
     }
 
     private ByteBuffer readAt(long offset, int length) throws IOException {

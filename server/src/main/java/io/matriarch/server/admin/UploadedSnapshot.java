@@ -108,7 +108,7 @@ final class UploadedSnapshot {
             tables.acls().values().forEach(acl -> heapBytes += HeapEstimate.ofAcl(acl));
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             for (NodeRecord node : nodes.nodes()) {
-                heapBytes += HeapEstimate.ofZnode(node.path(), node.data(), node.ephemeralOwner() != 0);
+                heapBytes += HeapEstimate.ofZnode(node);
                 highestZxid = Math.max(highestZxid, node.czxid());
                 // The mzxid of the configuration is a version, which an operator may have chosen.
                 if (!node.path().equals(DataTree.CONFIG)) {

@@ -53,7 +53,7 @@ public final class ObservedLoader implements RecoverySink {
         if (piece instanceof SnapshotPiece.Nodes nodes) {
             records += nodes.nodes().size();
             for (NodeRecord node : nodes.nodes()) {
-                heapBytes += HeapEstimate.ofZnode(node.path(), node.data(), node.ephemeralOwner() != 0);
+                heapBytes += HeapEstimate.ofZnode(node);
             }
         } else if (piece instanceof SnapshotPiece.Tables tables) {
             heapBytes += tables.acls().values().stream()
