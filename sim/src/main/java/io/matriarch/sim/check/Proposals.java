@@ -5,8 +5,10 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +18,7 @@ public final class Proposals {
     private final Map<Long, Bytes> payloads = new HashMap<>();
     private final Map<Long, Txn> decoded = new HashMap<>();
     private final Map<Long, ZxidList> snapshots = new HashMap<>();
+    private final List<ZxidList> offered = new ArrayList<>();
     private final Set<Long> created = new HashSet<>();
     private final Set<Long> closing = new HashSet<>();
     private final TreeSet<Long> reconfigurations = new TreeSet<>();
@@ -73,8 +76,18 @@ public final class Proposals {
                 () -> "two different histories are sent as snapshot " + Zxids.show(label));
     }
 
+    /** Records a history of which a learner may install any prefix as a snapshot (ZAB-R35). */
+    void historyOffered(ZxidList history) {
+        offered.add(history);
+    }
+
     ZxidList snapshotContent(long label) {
         ZxidList content = snapshots.get(label);
+        for (int i = offered.size() - 1; content == null && i >= 0; i--) {
+            ZxidList prefix = offered.get(i).copy();
+            prefix.cutAbove(label);
+            content = prefix.firstAbove(label - 1) < prefix.size() ? prefix : null;
+        }
         if (content == null) {
             throw new InvariantViolation(
                     Invariant.PREFIX_CONSISTENCY, "snapshot " + Zxids.show(label) + " is installed but was never sent");

@@ -289,7 +289,6 @@ public final class ServerChecks {
     private void packetReceived(Event.PacketReceived received, long localNanos) {
         QuorumPacket packet = received.packet();
         wire.received(received.link(), packet);
-        log.received(packet);
         if (packet.type() == PacketType.FOLLOWERINFO) {
             votes.joined((int) LearnerInfo.decode(packet.data()).sid().value());
         }

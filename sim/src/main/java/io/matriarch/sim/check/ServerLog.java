@@ -5,8 +5,6 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.quorum.PacketType;
-import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +60,6 @@ public final class ServerLog {
 
     /** Whether recovery found damage, so that it is unknown which of the records without an fsync have survived. */
     private boolean isTailUnknown;
-    /** The history of the latest synchronization, and the label of its snapshot or 0. */
-    private ZxidList received = new ZxidList();
-
-    private long receivedBase = Long.MAX_VALUE;
 
     public ServerLog(int sid, Proposals proposals) {
         this.sid = sid;
@@ -86,35 +80,8 @@ public final class ServerLog {
             if (effect instanceof Effect.InstallSnapshot install
                     && install.zxid().isOfRestored()) {
                 restored(install.zxid().value());
-            } else if (effect instanceof Effect.InstallSnapshot install
-                    && install.zxid().value() > receivedBase) {
-                // The learner has applied transactions to the snapshot, or to its own tree (ZAB-R35).
-                ZxidList content = received.copy();
-                content.cutAbove(install.zxid().value());
-                proposals.snapshotSent(install.zxid().value(), content);
             }
             cutOrInstall(ordered, effect);
-        }
-    }
-
-    /** Follows the history that a leader sends to this server. */
-    void received(QuorumPacket packet) {
-        switch (packet.type()) {
-            case PacketType.SNAP -> {
-                received = proposals.snapshotContent(packet.zxid()).copy();
-                receivedBase = packet.zxid();
-            }
-            case PacketType.DIFF, PacketType.TRUNC -> {
-                received = ordered.entries.copy();
-                received.cutAbove(packet.type() == PacketType.TRUNC ? packet.zxid() : Long.MAX_VALUE);
-                receivedBase = 0;
-            }
-            case PacketType.PROPOSAL, PacketType.INFORM, PacketType.INFORMANDACTIVATE -> {
-                if (received.firstAbove(packet.zxid() - 1) == received.size()) {
-                    received.add(packet.zxid());
-                }
-            }
-            default -> {}
         }
     }
 
@@ -303,6 +270,11 @@ public final class ServerLog {
         ZxidList content = ordered.entries.copy();
         content.cutAbove(label);
         proposals.snapshotSent(label, content);
+    }
+
+    /** Records the history that this server offers with NEWLEADER. */
+    void historyOffered() {
+        proposals.historyOffered(ordered.entries.copy());
     }
 
     /** Returns the core's history. */

@@ -246,6 +246,9 @@ public final class WireChecks {
     }
 
     public void sent(LinkId id, QuorumPacket packet) {
+        if (packet.type() == PacketType.NEWLEADER) {
+            log.historyOffered();
+        }
         if (ended.contains(id)) {
             return;
         }
