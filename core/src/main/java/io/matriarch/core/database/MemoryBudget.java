@@ -1,7 +1,7 @@
 package io.matriarch.core.database;
 
 /**
- * Divides a server's heap among everything that clients and peers can make it hold. docs/operations.md lists the shares.
+ * The size of a server's heap, and the constants from which its {@link HeapLedger} starts. See docs/memory.md.
  *
  * @param heapBytes the maximum heap size
  * @param treeLimitBytes the estimated tree size above which writes that grow the tree are rejected; {@link #NO_LIMIT} for none
@@ -69,57 +69,101 @@ public record MemoryBudget(long heapBytes, long treeLimitBytes) {
     }
 
     /**
-     * The limit of the commits that are kept for a learner while it receives a snapshot. It grows with the heap, because a larger tree takes
-     * longer to send. A learner that exceeds it starts over, and may never join under the same load.
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
      */
+    @Deprecated
     public long catchUpBytes() {
         return isBounded() ? heapBytes / 12 : MAX_BUFFER_BYTES;
     }
 
-    /** The limit of each buffer of transactions that wait for the disk. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long transactionBufferBytes() {
         return Math.min(MAX_BUFFER_BYTES, heapBytes / 12);
     }
 
-    /** The limit of a leader's uncommitted proposals, with their requests and decoded forms. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long proposalBytes() {
         return heapBytes / 4;
     }
 
     /**
-     * The limit of what all connections between leader and learners buffer. Uncommitted proposals alone stay below it, so the
-     * followers of a quorum never exceed it.
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
      */
+    @Deprecated
     public long peerBacklogBytes() {
         return heapBytes / 5;
     }
 
-    /** The limit of client requests, from their first byte to their response. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long requestBytes() {
         return heapBytes / 32;
     }
 
-    /** The limit of the watches and identities of all clients. They may also use what the tree leaves of its default share. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long clientStateBytes(long treeBytes) {
-        return heapBytes / 10 + Math.max(0, heapBytes / 100 * DEFAULT_TREE_PERCENT - treeBytes);
+        return heapBytes / 10 + Math.max(0, heapBytes / 100 * 33 - treeBytes);
     }
 
-    /** The limit of one response that lists znodes, as it is encoded. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long listingBytes() {
         return heapBytes / 16;
     }
 
-    /** The limit of encoded responses that clients have stopped reading. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long stalledResponseBytes() {
         return heapBytes / 6;
     }
 
-    /** The limit of the fixed costs of all client connections. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public long connectionBytes() {
         return heapBytes / 4;
     }
 
-    /** The default limit of concurrent TLS handshakes with clients. */
+    /**
+     * A fixed share of earlier releases.
+     *
+     * @deprecated the server takes this limit from its {@link HeapLedger}
+     */
+    @Deprecated
     public int maxTlsHandshakes() {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, heapBytes / HEAP_BYTES_PER_HANDSHAKE));
     }

@@ -1,7 +1,6 @@
 package io.matriarch.core.tree;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the size of the list of children of each wide parent, so that a response can be counted before it is built. */
@@ -9,7 +8,7 @@ final class ListingSizes {
     /** The children of a parent with fewer are added up on demand. */
     private static final int WIDE = 64;
 
-    private final Map<Znode, long[]> sizes = new IdentityHashMap<>();
+    private final IdentityHashMap<Znode, long[]> sizes = new IdentityHashMap<>();
 
     long of(Znode parent) {
         long[] size = tracked(parent);

@@ -142,7 +142,7 @@ class WriteAdmissionTest {
         WriteAdmissionTest serial = new WriteAdmissionTest();
         Random random = new Random(1);
         for (int i = 0; i < 30_000; i++) {
-            long session = 1 + random.nextInt(4);
+            long session = 1L + random.nextInt(4);
             String parent = "/p" + random.nextInt(6);
             Request request =
                     switch (random.nextInt(8)) {
