@@ -15,8 +15,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +33,7 @@ final class SmallHeapServers implements AutoCloseable {
     private final EnsembleOptions options;
     private final Map<Integer, Long> logPositions = new HashMap<>();
     private List<ServerProcess> running = List.of();
+    private EnsembleProcess ensemble;
 
     SmallHeapServers(Path directory, Flavor flavor, int count, List<String> jvmFlags) {
         EnsembleOptions chosen = EnsembleOptions.of(directory, flavor, count)
@@ -57,7 +58,7 @@ final class SmallHeapServers implements AutoCloseable {
     synchronized List<ServerProcess> leaderFirst() throws IOException {
         if (running.isEmpty()) {
             deleteData();
-            EnsembleProcess ensemble = EnsembleProcess.create(options);
+            ensemble = EnsembleProcess.create(options);
             running = ensemble.servers();
             for (ServerProcess server : running) {
                 // The harness disables the tree limit.
@@ -83,20 +84,14 @@ final class SmallHeapServers implements AutoCloseable {
     }
 
     /** Kills a server, starts it, and waits until it serves. */
-    void restart(ServerProcess server, Duration deadline) throws InterruptedException {
+    void restart(ServerProcess server, Duration deadline) {
         synchronized (this) {
             if (running.contains(server)) {
                 server.kill();
                 server.start();
             }
         }
-        long endNanos = System.nanoTime() + deadline.toNanos();
-        while (server.status().isEmpty()) {
-            if (System.nanoTime() - endNanos > 0) {
-                throw new IllegalStateException("the restarted follower does not serve after " + deadline);
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
+        ensemble.awaitServing(deadline);
     }
 
     synchronized List<String> deaths() {
@@ -141,8 +136,8 @@ final class SmallHeapServers implements AutoCloseable {
     synchronized void purge() throws IOException {
         for (ServerProcess server : running) {
             Path directory = server.directory().resolve("data/version-2");
-            TreeMap<Long, Path> snapshots = filesByZxid(directory, "snapshot.");
-            TreeMap<Long, Path> logs = filesByZxid(directory, "log.");
+            NavigableMap<Long, Path> snapshots = filesByZxid(directory, "snapshot.");
+            NavigableMap<Long, Path> logs = filesByZxid(directory, "log.");
             while (snapshots.size() > 2) {
                 Files.deleteIfExists(snapshots.pollFirstEntry().getValue());
                 while (logs.headMap(snapshots.firstKey(), true).size() > 1) {
@@ -179,8 +174,8 @@ final class SmallHeapServers implements AutoCloseable {
         }
     }
 
-    private static TreeMap<Long, Path> filesByZxid(Path directory, String prefix) throws IOException {
-        TreeMap<Long, Path> found = new TreeMap<>();
+    private static NavigableMap<Long, Path> filesByZxid(Path directory, String prefix) throws IOException {
+        NavigableMap<Long, Path> found = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
