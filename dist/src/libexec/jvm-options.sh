@@ -99,7 +99,18 @@ done
 set_server_options() {
     # Almost all server allocations are short-lived, so a young generation much larger than the CPU caches gains nothing. It also
     # slows failover: the kernel frees a killed process's memory (8 ms per 100 MB) before closing its sockets.
-    options="-XX:+ExitOnOutOfMemoryError -XX:MaxNewSize=96m"
+    young_mb=96
+    # In a small heap, the old generation of the serial collector must still hold a full tree, or every collection is a full one.
+    for word in $user_options; do
+        case $word in
+            -Xmx[1-9][0-9][mM] | -Xmx[1-3][0-9][0-9][mM] | -Xmx4[0-7][0-9][mM])
+                word=${word#-Xmx}
+                young_mb=$((${word%?} / 5))
+                ;;
+            -Xmx*) young_mb=96 ;;
+        esac
+    done
+    options="-XX:+ExitOnOutOfMemoryError -XX:MaxNewSize=${young_mb}m"
     # The server is alone in this JVM, so it may compare its memory accounting with the live heap.
     options="$options -Dmatriarch.ownsHeap=true"
     # ExitOnOutOfMemoryError alone exits with status 3, which supervisors take to mean an unusable data directory that a restart

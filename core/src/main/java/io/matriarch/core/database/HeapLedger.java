@@ -35,6 +35,7 @@ public final class HeapLedger {
     private LongSupplier layoutBytes = () -> 0;
     private LongSupplier sessionBytes = () -> 0;
     private long correctionBytes;
+    private long peakProposalBytes;
     private long openOutputBytes;
     private long hostOutputBytes;
 
@@ -77,11 +78,22 @@ public final class HeapLedger {
         correctionBytes = bytes;
     }
 
+    /** Records the heap use of uncommitted proposals, which may borrow from {@link Buffer#OUTPUT}. */
+    public void proposed(long bytes) {
+        peakProposalBytes = Math.max(peakProposalBytes, bytes);
+    }
+
+    /** Lets the peak of the proposals fade, because their transactions stay in other buffers for a while. */
+    void agePeak() {
+        peakProposalBytes = peakProposalBytes / 8 * 7;
+    }
+
     /** The most that can be live if the ledger is right. It assumes that the buffers whose use it does not know are full. */
     long explainedBytes() {
         long bufferBytes = Math.max(budget.minBufferBytes(), budget.usableBytes() - stateBytes());
         return MemoryBudget.BASE_BYTES
                 + stateBytes()
+                + peakProposalBytes
                 + openOutputBytes
                 + hostOutputBytes
                 + bufferBytes / 8 * (8 - Buffer.OUTPUT.eighths);

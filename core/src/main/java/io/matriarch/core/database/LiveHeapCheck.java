@@ -21,7 +21,8 @@ public final class LiveHeapCheck {
 
     /** Records the heap use after a full collection that ran since the last {@link #sampled}. */
     public void collected(long liveBytes, long nowMillis) {
-        long excessBytes = liveBytes - Math.max(lastExplainedBytes, ledger.explainedBytes());
+        // Even a full collection leaves some garbage in dense parts of the heap.
+        long excessBytes = liveBytes - liveBytes / 32 - Math.max(lastExplainedBytes, ledger.explainedBytes());
         correct(Math.min(excessBytes, lastExcessBytes));
         lastExcessBytes = excessBytes;
         confirmedMillis = nowMillis;
@@ -30,6 +31,7 @@ public final class LiveHeapCheck {
     /** Records the current heap use, including garbage. */
     public void sampled(long usedBytes, long nowMillis) {
         lastExplainedBytes = ledger.explainedBytes();
+        ledger.agePeak();
         lastExcessBytes = Math.min(lastExcessBytes, usedBytes - lastExplainedBytes);
         correct(Math.min(ledger.correctionBytes(), lastExcessBytes));
         if (nowMillis - confirmedMillis >= HALF_LIFE_MILLIS) {

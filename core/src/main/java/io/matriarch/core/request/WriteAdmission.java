@@ -128,6 +128,7 @@ final class WriteAdmission {
         inFlight.add(txn);
         growthBytes += txn.growthBytes;
         heapBytes += txn.heapBytes;
+        limits.ledger().proposed(heapBytes);
         heapBytesBySession.merge(sessionId, txn.heapBytes, Long::sum);
         if (growth.znodeBytes() < 0) {
             reserve.freed(sessionId, -growth.znodeBytes());

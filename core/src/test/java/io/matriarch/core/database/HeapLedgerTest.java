@@ -114,8 +114,18 @@ class HeapLedgerTest {
         assertThat(limits.treeLimitBytes()).isEqualTo(BUDGET.treeLimitBytes());
     }
 
+    @Test
+    void borrowedProposalMemoryCausesNoCorrection() {
+        treeBytes = 90 * MB;
+        ledger.proposed(10 * MB);
+        check.collected(119 * MB, 0);
+        check.collected(119 * MB, 0);
+
+        assertThat(ledger.correctionBytes()).isZero();
+    }
+
     private void leak() {
-        treeBytes = 75 * MB;
+        treeBytes = 80 * MB;
         check.collected(122 * MB, 0);
         check.collected(122 * MB, 0);
         assertThat(limits.treeLimitBytes()).isLessThan(treeBytes);
