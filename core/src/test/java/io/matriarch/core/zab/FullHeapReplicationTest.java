@@ -109,6 +109,20 @@ class FullHeapReplicationTest {
     }
 
     @Test
+    void r36_aSmallWriteDoesNotWaitForALaggingFollower() {
+        PeerFixture leader = server(3, 300_000);
+        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
+        leader.learner(1).ofOurs().synchronizes(1, 1, z(1, 40));
+        for (int i = 0; i < 90; i++) {
+            two.forwards(WRITER + i, 0, new Request.CreateSession(1000))
+                    .forwards(WRITER + i, 1, new Request.SetData("/", Bytes.wrap(new byte[1500]), -1))
+                    .ack(leader.status().lastLogged());
+        }
+
+        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 180));
+    }
+
+    @Test
     void aRestoreFromDisk_keepsTheFollowersUntilItIsLoaded() {
         PeerFixture leader = server(3, 3_000);
         ScriptedLearner two = leader.leadsWith(2).get(0);

@@ -60,7 +60,9 @@ final class ReplicationPressure {
         Pressure reported = isRecent(learner.pressureNanos) ? learner.pressure : Pressure.NONE;
         boolean isCatchingUp =
                 !learner.link.isObserver && (isRecent(learner.owesSinceNanos) || isRecent(learner.sinceNanos));
-        return isCatchingUp ? reported.max(buffers.pressure(bytesAfter(learner.ackedThrough), 1)) : reported;
+        // The quorum does not need this follower, so its lag must not stop elections and locks.
+        boolean isLagging = isCatchingUp && buffers.pressure(bytesAfter(learner.ackedThrough), 1) != Pressure.NONE;
+        return isLagging ? reported.max(Pressure.HIGH) : reported;
     }
 
     private Pressure ofSynchronizing(LearnerState.Synchronizing sync) {

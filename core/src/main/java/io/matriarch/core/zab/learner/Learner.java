@@ -292,7 +292,7 @@ public final class Learner implements ZabRole {
         if (synchronization.leaderSupports(Capabilities.LIMITS_TREE)) {
             reports.reportTreeLimit();
         }
-        if (synchronization.leaderSupports(Capabilities.CUMULATIVE) && !end.isObserverMaster()) {
+        if (synchronization.leaderSupports(Capabilities.SLOWS_DOWN)) {
             reports.report(pressure);
         } else {
             isSnapshotBehind = pressure != Pressure.NONE;

@@ -30,6 +30,9 @@ public final class Capabilities {
     /** Exchanges ensemble IDs in discovery, and understands ENSEMBLEID (ZAB-20). */
     public static final int IDENTIFIES = 128;
 
+    /** Delays writes as a leader when a learner sends SLOWDOWN (ZAB-R36). */
+    public static final int SLOWS_DOWN = 0x0400;
+
     /** Echoes KEEPALIVE as a leader or an observer master, and may send it as a learner (ZAB-R31). */
     public static final int KEEPS_ALIVE = 0x0800;
 

@@ -118,6 +118,7 @@ public record ZabContext(
     public int capabilities() {
         return Capabilities.of(limits, standing)
                 | memoryCapability()
+                | (history.buffers().isBounded() ? Capabilities.SLOWS_DOWN : 0)
                 | Capabilities.of(clientService.keeper().own());
     }
 
