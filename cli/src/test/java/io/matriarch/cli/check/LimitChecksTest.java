@@ -338,7 +338,7 @@ class LimitChecksTest {
     })
     void responseOfARunningServer(Restriction restriction, String line, Status expected) throws Exception {
         settings = MEMBER;
-        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(30_000);
             CompletableFuture<ClientLoad> query = CompletableFuture.supplyAsync(() -> ClientLoad.query(
                     new Network(null, 30_000), List.of(new Address("127.0.0.1", server.getLocalPort()))));
