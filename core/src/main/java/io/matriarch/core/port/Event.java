@@ -217,6 +217,9 @@ public sealed interface Event {
     /** The host delays reading a request of this connection for lack of memory. This counts as activity of its session. */
     record ClientDelayed(LinkId link) implements OfClient {}
 
+    /** The socket of this connection has accepted no output for {@code millis}. Repeated every second while that lasts. */
+    record ClientStalled(LinkId link, long millis) implements OfClient {}
+
     /** An operator requests closing this session, whichever server its client is connected to. */
     record SessionEndRequested(long sessionId) implements OfClient {}
 

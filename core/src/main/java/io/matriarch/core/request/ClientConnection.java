@@ -166,6 +166,10 @@ final class ClientConnection {
     @Nullable
     Now awaitedSince;
 
+    /** When the host last reported that the client reads nothing of those bytes, or null if it has not. */
+    @Nullable
+    Now stalledAt;
+
     /** The time at which this connection began to wait for the server to serve. */
     long heldSinceNanos;
 

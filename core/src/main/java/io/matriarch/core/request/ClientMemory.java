@@ -2,6 +2,7 @@ package io.matriarch.core.request;
 
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.Reservation;
+import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.watch.WatchTable;
@@ -25,6 +26,15 @@ final class ClientMemory {
 
     /** A slow reader is closed before a fast one that holds up to this many times as much, which will soon be free. */
     private static final int SLOW_WEIGHT = 16;
+
+    /** A client that is still reading is closed only for a response that is this many times smaller than what it holds. */
+    private static final int SMALLER_FACTOR = 8;
+
+    /** The host repeats its report of a stall within this time. */
+    private static final int STALL_REPORT_MILLIS = 1200;
+
+    /** The stall that a client is allowed if closing its connection would end its session. */
+    private static final int WATCHER_STALL_MILLIS = 2500;
 
     private final Database database;
     private final ClientConnections connections;
@@ -118,7 +128,7 @@ final class ClientMemory {
         if (missingBytes <= 0) {
             return false;
         }
-        List<Holder> holders = holders(link -> isBehind(now, link) ? output.responseBytesOf(link) : 0);
+        List<Holder> holders = holders(link -> mustYield(now, link, waiter) ? output.responseBytesOf(link) : 0);
         if (holders.stream().mapToLong(Holder::bytes).sum() < missingBytes) {
             return false;
         }
@@ -130,6 +140,27 @@ final class ClientMemory {
         }
         evictions.complete(now);
         return true;
+    }
+
+    /** Records that a client reads nothing. */
+    void stalled(Now now, Event.ClientStalled report) {
+        ClientConnection link = connections.get(report.link());
+        if (link != null
+                && link.awaitedBytes > 0
+                && (report.millis() >= WATCHER_STALL_MILLIS || !evictions.couldMissEvents(link))) {
+            link.stalledAt = now;
+        }
+    }
+
+    /** Clients on a slow network wait for each other, because closing one would only make it read the same response again. */
+    private boolean mustYield(Now now, ClientConnection link, OutputQueue.Waiter waiter) {
+        if (!isBehind(now, link)) {
+            return false;
+        }
+        return (link.stalledAt != null && now.millisSince(link.stalledAt.nanos()) < STALL_REPORT_MILLIS)
+                || now.millisSince(link.awaitedSince.nanos()) > link.timeoutMillis * 2L / 3
+                || (waiter.blockedMillis(now) >= SLOW_MILLIS
+                        && output.responseBytesOf(link) >= SMALLER_FACTOR * waiter.cost.heapBytes());
     }
 
     private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {

@@ -124,6 +124,8 @@ public final class ClientService {
             blocked.block(block.sessionId());
         } else if (event instanceof Event.ClientEvicted evicted && connections.get(evicted.link()) != null) {
             evictions.closedByHost(now, connections.get(evicted.link()));
+        } else if (event instanceof Event.ClientStalled stalled) {
+            memory.stalled(now, stalled);
         } else if (event instanceof Event.ClientDelayed delayed) {
             delayed(now, connections.get(delayed.link()));
         }

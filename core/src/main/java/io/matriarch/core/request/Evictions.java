@@ -50,7 +50,7 @@ final class Evictions {
         window.drop(link);
     }
 
-    private boolean couldMissEvents(ClientConnection link) {
+    boolean couldMissEvents(ClientConnection link) {
         return link.unsentEventBytes > 0 || link.restoring != null || watches.hasPersistent(link.id);
     }
 

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * one, but only until the small ones together have had as much.
  *
  * <p>An <i>urgent</i> waiter blocks those after it, and slow readers are closed to make room for it. A waiter is <i>patient</i> instead for a
- * while if it is a slow reader itself, or if no room could be made. It then takes only memory that no other connection wants.
+ * while if it is a slow reader itself, or if no room could be made. It then takes only memory that is free or held by stalled readers.
  */
 final class OutputQueue {
-    /** The time after which slow readers are closed for the first urgent waiter. */
+    /** The time after which slow readers are closed for the first waiter. */
     private static final int OVERDUE_MILLIS = 300;
 
     private static final int URGENT_MILLIS = 1200;
@@ -45,6 +45,11 @@ final class OutputQueue {
             this.link = link;
             this.cost = cost;
             this.finish = finish;
+        }
+
+        /** How long it has been the next waiter without getting room. */
+        long blockedMillis(Now now) {
+            return firstSince == null ? 0 : now.millisSince(firstSince.nanos());
         }
     }
 
@@ -93,7 +98,7 @@ final class OutputQueue {
         if (!urgent.isEmpty()) {
             Waiter first = urgent.first();
             first.firstSince = first.firstSince == null ? now : first.firstSince;
-            if (now.millisSince(first.firstSince.nanos()) >= URGENT_MILLIS) {
+            if (first.blockedMillis(now) >= URGENT_MILLIS) {
                 move(first, urgent, patient);
             }
         }
@@ -102,7 +107,8 @@ final class OutputQueue {
     /** Returns the first waiter if room must be made for it now, and otherwise null. */
     @Nullable
     Waiter overdue(Now now) {
-        return !urgent.isEmpty() && queuedMillis(now, urgent.first()) >= OVERDUE_MILLIS ? urgent.first() : null;
+        Waiter first = first();
+        return first != null && queuedMillis(now, first) >= OVERDUE_MILLIS ? first : null;
     }
 
     private static long queuedMillis(Now now, Waiter waiter) {

@@ -348,6 +348,7 @@ final class SendWindow {
             link.awaitedPins = List.of();
             link.awaitedBytes = 0;
             link.awaitedSince = null;
+            link.stalledAt = null;
         }
     }
 

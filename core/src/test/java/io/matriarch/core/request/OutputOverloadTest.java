@@ -107,10 +107,28 @@ class OutputOverloadTest {
         }
         TestClient quiet = server.connected();
         quiet.send(list("/other"));
+        slow.forEach(client -> server.clientService.take(server.now(), new Event.ClientStalled(client.link, 1000)));
         run(1500);
 
         assertThat(output(quiet)).singleElement().matches(reply -> reply.err() == ErrorCode.OK);
         assertThat(warnings()).contains("other clients wait");
+    }
+
+    @Test
+    void slowReadersThatMakeProgressWaitForEachOther() {
+        children("/wide", 300, 0);
+        List<TestClient> slow = clients(30, true);
+        for (TestClient client : slow) {
+            put("/wide/" + client.sessionId, 0);
+            client.send(new Request.MultiRead(List.of(list("/wide"))));
+        }
+        run(5000);
+        stalled.clear();
+        run(0);
+
+        assertThat(slow)
+                .noneMatch(this::isClosed)
+                .allMatch(client -> output(client).size() == 1);
     }
 
     @Test
@@ -280,6 +298,9 @@ class OutputOverloadTest {
             TestClient client = all.get(random.nextInt(all.size()));
             for (int left = 1 + random.nextInt(8); left > 0; left--) {
                 lastXid.put(client, client.send(randomRequest(random)));
+            }
+            if (round % 20 == 19) {
+                stalled.forEach(link -> server.clientService.take(server.now(), new Event.ClientStalled(link, 3000)));
             }
             run(random.nextInt(2) * 100);
         }

@@ -46,6 +46,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** The time that a client may take to close the connection after the server has sent everything and shut down its output. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int REPORTED_STALL_MILLIS = 900;
+
     private enum Phase {
         /** The first bytes may still turn out to be a four-letter word. */
         FIRST_BYTES,
@@ -245,6 +247,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             fail("sent no handshake within " + port.sessionlessTimeoutMillis() + " ms");
         }
         long stalledMillis = outbox.stalledMillis(nowNanos);
+        if (phase == Phase.FRAMES && stalledMillis >= REPORTED_STALL_MILLIS) {
+            port.events().add(new Event.ClientStalled(requiredId(), stalledMillis));
+        }
         boolean isStalled = stalledMillis > timeoutMillis;
         if (phase == Phase.CLOSING) {
             if (isStalled || (isOutputEnded && nowNanos - sinceNanos >= LINGER_NANOS)) {
