@@ -168,7 +168,7 @@ final class RawSteps {
             c.openSession(10_000);
             c.send(fields -> {
                 header(5, SET_WATCHES).write(fields);
-                fields.writeLong(0);
+                fields.writeLong(1); // Matriarch's response repeats this zxid (CLIENT-13.7)
                 fields.writeInt(0);
                 fields.writeInt(0);
                 fields.writeInt(0);
