@@ -370,7 +370,9 @@ class ClientPortTest {
                     client.send(new Reply(1, 1, 0, new Response.Created("x".repeat(1 << 19))), new JuteWriter());
                 }
             });
-            events.next(Event.ClientEvicted.class);
+            // The scan that closes the connection also reports the stall, and an earlier scan may have.
+            assertThat(events.next(Event.ClientStalled.class).link()).isEqualTo(link);
+            events.nextSkipping(Event.ClientStalled.class, Event.ClientEvicted.class);
             assertThat(events.next(Event.LinkDown.class).reason()).contains("session timeout 1000 ms");
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .startsWith("session 0x7 at 127.0.0.1:" + caller.socket.getLocalPort() + " has read nothing for ")

@@ -32,8 +32,13 @@ public final class RecordedEvents implements EventQueue {
 
     /** The next event, which must be of this kind. Skips an unexpected PacketArriving, which depends on timing. */
     public <E extends Event> E next(Class<E> kind) throws InterruptedException {
+        return nextSkipping(Event.PacketArriving.class, kind);
+    }
+
+    /** The next event that is not of the kind {@code skipped}. It must be of the kind {@code kind}. */
+    public <E extends Event> E nextSkipping(Class<? extends Event> skipped, Class<E> kind) throws InterruptedException {
         Event event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        while (event instanceof Event.PacketArriving && !kind.isInstance(event)) {
+        while (skipped.isInstance(event) && !kind.isInstance(event)) {
             event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
         if (!kind.isInstance(event)) {
