@@ -77,15 +77,15 @@ final class LineTokenizer {
         int start = at;
         StringBuilder unquoted = new StringBuilder();
         boolean hasQuotes = false;
-        boolean hasAdjacentQuotes = false;
+        boolean isAmbiguous = false;
         boolean hasBareText = false;
         boolean hasBareBackslash = false;
         while (!isWordEnd(at)) {
             char c = line.charAt(at++);
             if (c == '"' || c == '\'') {
                 hasQuotes = true;
-                quoted(c, unquoted);
-                hasAdjacentQuotes |= line.startsWith("'", at) || line.startsWith("\"", at);
+                isAmbiguous |= quoted(c, unquoted);
+                isAmbiguous |= line.startsWith("'", at) || line.startsWith("\"", at);
             } else if (c == '\\' && at == line.length()) {
                 throw ShellException.usage("the line ends with a backslash; use \\\\ for a literal backslash");
             } else if (c == '\\' && isEscapable()) {
@@ -101,7 +101,7 @@ final class LineTokenizer {
         if (isMixed && typed.chars().noneMatch(LineTokenizer::isSeparator)) {
             return typed;
         }
-        if (isMixed || hasAdjacentQuotes) {
+        if (isMixed || isAmbiguous) {
             // The argument may be a password, so the warning does not repeat it.
             warnings.accept("removed the quoting inside the argument at column " + (start + 1)
                     + "; to keep every character, put the whole argument in single quotes and write each ' as '\\''");
@@ -109,14 +109,23 @@ final class LineTokenizer {
         return unquoted.toString();
     }
 
-    private void quoted(char quote, StringBuilder word) throws ShellException {
+    /** Appends a quoted part. Returns whether it has both an escaped and a literal backslash, so that both may be data. */
+    private boolean quoted(char quote, StringBuilder word) throws ShellException {
         int column = at;
+        boolean hasEscapedBackslash = false;
+        boolean hasLiteralBackslash = false;
         while (at < line.length()) {
             char c = line.charAt(at++);
             if (c == quote) {
-                return;
+                return hasEscapedBackslash && hasLiteralBackslash;
             }
-            word.append(c == '\\' && quote == '"' && isEscapable() ? line.charAt(at++) : c);
+            if (c == '\\' && quote == '"' && isEscapable()) {
+                c = line.charAt(at++);
+                hasEscapedBackslash |= c == '\\';
+            } else {
+                hasLiteralBackslash |= c == '\\';
+            }
+            word.append(c);
         }
         throw ShellException.usage("the quotation mark " + quote + " at column " + column + " is never closed");
     }

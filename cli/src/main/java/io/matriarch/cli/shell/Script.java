@@ -15,22 +15,31 @@ final class Script {
     }
 
     /** Executes the lines and returns the status of the first failure, or OK. */
-    int run(BufferedReader lines) throws IOException {
+    int run(BufferedReader input) throws IOException {
+        ScriptLines lines = new ScriptLines(input);
         int status = Shell.OK;
         int number = 0;
-        String line = lines.readLine();
-        while (line != null) {
+        for (String line = lines.next(); line != null; line = lines.next()) {
             number++;
-            String command = line.stripLeading();
-            if (!command.isEmpty() && !command.startsWith("#")) {
-                int outcome = shell.execute(line, "line " + number + ": ");
-                status = status == Shell.OK ? outcome : status;
-                if (shell.isOver() || (outcome != Shell.OK && !isKeepingGoing)) {
-                    return status;
-                }
+            int outcome = execute(line, "line " + number + ": ");
+            status = status == Shell.OK ? outcome : status;
+            if (shell.isOver() || (outcome != Shell.OK && !isKeepingGoing)) {
+                return status;
             }
-            line = lines.readLine();
         }
         return status;
+    }
+
+    private int execute(String line, String where) {
+        int column = line.indexOf('\r') + 1;
+        if (column > 0) {
+            // It may be data or the end of a line, also in a comment.
+            return shell.failed(
+                    ShellException.usage("carriage return at column " + column
+                            + "; end every line with LF or CRLF, and pass such data as base64 with set -b"),
+                    where);
+        }
+        String command = line.stripLeading();
+        return command.isEmpty() || command.startsWith("#") ? Shell.OK : shell.execute(line, where);
     }
 }

@@ -109,7 +109,8 @@ final class Shell {
         run(LineTokenizer.of(line, screen::warn));
     }
 
-    private int failed(ShellException e, String where) {
+    /** Prints the error, prefixed with {@code where}, and returns its status. */
+    int failed(ShellException e, String where) {
         screen.failed(e.kind(), where + e.text());
         return e.isUsage() ? USAGE : FAILED;
     }

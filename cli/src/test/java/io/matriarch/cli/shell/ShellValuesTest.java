@@ -148,6 +148,35 @@ class ShellValuesTest {
     }
 
     @Test
+    void doubleQuotes_warnIfTheyKeepOneBackslashAndRemoveAnother() throws Exception {
+        assertThat(run("set /v \"\\\\host\\share\"")).isZero();
+        assertThat(stored()).isEqualTo("\\host\\share");
+        assertThat(err.toString()).contains("removed the quoting", "column 8");
+    }
+
+    @Test
+    void carriageReturnInsideALine_isRejected() throws Exception {
+        for (String script : List.of("set /v a\r#b\n", "set /v a\rb\n", "# c\rset /v a\n", "ls /\nset /v a\rb")) {
+            assertThat(run(script)).as(script).isEqualTo(Shell.USAGE);
+            assertThat(err.toString()).contains("carriage return");
+            assertThat(stored()).isEqualTo("initial");
+        }
+    }
+
+    @Test
+    void everyLineEnding_isAccepted() throws Exception {
+        for (String ending : List.of("\n", "\r\n", "\r", "\r\r\n")) {
+            assertStores(String.join(ending, "# c", "set /v a", "", "set /v b", ""), "b");
+            assertStores(String.join(ending, "set /v a", "set /v c"), "c");
+        }
+    }
+
+    @Test
+    void byteOrderMark_isSkipped() throws Exception {
+        assertStores("\ufeff# c\nset /v a", "a");
+    }
+
+    @Test
     void flagWithAValue_isRejectedInPlaceOfData() throws Exception {
         for (String value : List.of("-e=false", "-c=", "-s=true", "-s=x", "-se=false", "-efalse")) {
             assertThat(run("create /flag " + value)).as(value).isEqualTo(Shell.USAGE);

@@ -1,0 +1,53 @@
+package io.matriarch.cli.shell;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits a script into lines, without reading beyond the line that it returns. A lone carriage return ends a line only in a script that has
+ * no line feed. Otherwise it would cut a value short.
+ */
+final class ScriptLines {
+    private static final char BYTE_ORDER_MARK = 0xfeff;
+
+    private final Reader input;
+    private final Queue<String> pending = new ArrayDeque<>();
+    private boolean hasLineFeed;
+    private boolean isAtEnd;
+
+    ScriptLines(Reader input) {
+        this.input = input;
+    }
+
+    /** Returns the next line without its ending, or null at the end of the input. */
+    @Nullable
+    String next() throws IOException {
+        if (pending.isEmpty() && !isAtEnd) {
+            read();
+        }
+        return pending.poll();
+    }
+
+    private void read() throws IOException {
+        StringBuilder text = new StringBuilder();
+        int c = input.read();
+        for (; c >= 0 && c != '\n'; c = input.read()) {
+            text.append((char) c);
+        }
+        int start = !hasLineFeed && !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? 1 : 0;
+        int end = text.length();
+        while (end > start && text.charAt(end - 1) == '\r') {
+            end--;
+        }
+        isAtEnd = c < 0;
+        hasLineFeed |= !isAtEnd;
+        if (hasLineFeed) {
+            pending.add(text.substring(start, end));
+        } else {
+            text.substring(start, end).lines().forEach(pending::add);
+        }
+    }
+}
