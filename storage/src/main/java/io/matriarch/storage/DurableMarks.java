@@ -136,11 +136,14 @@ final class DurableMarks {
         return zxid.counter() > 1 ? new Zxid(zxid.value() - 1) : predecessors.get(zxid.epoch());
     }
 
-    /** Notes that {@code first}, the first record of its epoch, follows {@code previous}. */
+    /** Notes that {@code first}, the first record of its epoch, follows {@code previous}, which may be the label of a snapshot. */
     void follows(Zxid first, Zxid previous) {
-        // The label of a snapshot is not a record: a replay from an older snapshot never passes it.
+        // A label is not a record, so a replay from an older snapshot never passes it. The record before it is at the
+        // high-water mark.
         boolean isLabel = previous.counter() == 0 && !previous.equals(Zxid.ZERO);
-        if (!isLabel && !previous.equals(predecessors.put(first.epoch(), previous))) {
+        Zxid record = isLabel ? highWater : previous;
+        boolean isKnown = !isLabel || (!record.equals(Zxid.NONE) && previous.isAfter(record));
+        if (isKnown && !record.equals(predecessors.put(first.epoch(), record))) {
             unwritten.add(first.epoch());
         }
     }

@@ -277,6 +277,7 @@ public final class StorageLane {
 
     private void storeEpoch(EpochFile file, long epoch) throws IOException {
         log.force();
+        marks.advance(lastLogged); // so that a mark of the new epoch includes every record of the old ones
         file.write(epoch);
     }
 

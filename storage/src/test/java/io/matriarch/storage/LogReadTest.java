@@ -137,6 +137,30 @@ class LogReadTest {
         assertThat(read(lane, z(1, 1), z(2, 0))).isNull();
     }
 
+    /** Simulator seed 91001464: the first record after a restart from a label follows the label, not a record. */
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, true", "2, false", "3, false"})
+    void aLostEndOfAnEpochIsNoticedAfterARestartFromALabel(long nextEpoch, boolean isLost) throws IOException {
+        MemoryFileSystem files = new MemoryFileSystem();
+        StorageLane first = Histories.open(files);
+        zxids(1, 1, 5).forEach(zxid -> append(first, zxid));
+        first.perform(new Effect.StoreAcceptedEpoch(1, 2));
+        first.perform(new Effect.StoreCurrentEpoch(2, 2));
+        snapshot(first, z(2, 0));
+        first.close();
+        String log = Histories.LOG_DIR + "/log.100000001";
+        if (isLost) {
+            files.put(log, Arrays.copyOf(files.bytes(log), (int) offsetOf(files, log, z(1, 5))));
+        }
+        StorageLane lane = Histories.open(files);
+        append(lane, z(nextEpoch, 1));
+        lane.force();
+
+        List<Zxid> sent = read(lane, z(1, 3), z(nextEpoch, 1));
+
+        assertThat(sent).isEqualTo(isLost ? null : List.of(z(1, 4), z(1, 5), z(nextEpoch, 1)));
+    }
+
     @Test
     void whatIsAppendedWhileItIsReadIsSeen() {
         StorageLane lane = Histories.open(twoEpochs());
