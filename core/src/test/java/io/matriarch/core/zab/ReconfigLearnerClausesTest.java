@@ -29,6 +29,8 @@ import io.matriarch.wire.txn.SetDataTxn;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-14 and ELECTION-2.4, ELECTION-3.11, as a follower, an observer, a joiner: what others agree on. */
 class ReconfigLearnerClausesTest {
@@ -130,6 +132,32 @@ class ReconfigLearnerClausesTest {
         leader.proposes(reconfig(next)).sends(PacketType.COMMITANDACTIVATE, z(2, 1), designated(3));
         assertThat(follower.status().role()).isEqualTo(PeerState.FOLLOWING);
         assertThat(follower.disk().committed()).isEqualTo(next);
+        assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8())
+                .isEqualTo(next.text());
+    }
+
+    /** Seed 91001042: a ZooKeeper leader still counts the ACKs from before the restart, so the records must stay on disk. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAcknowledgedReconfigurationSurvivesATruncAndTakesEffectAtItsCommit(boolean commitsDuringSync) {
+        Configuration next = configuration(z(2, 2), List.of(1L, 3L));
+        MemoryDisk disk = new MemoryDisk().epochs(2, 2).configurations(FIRST, next);
+        PeerFixture follower = PeerFixture.reconfigurable(1, 3, disk.log(List.of(entry(2, 1), reconfig(next))));
+        ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfo(2);
+
+        leader.trunc(z(2, 1)).proposes(reconfig(next)).newLeader(2, next);
+        assertThat(follower.effects(Effect.Truncate.class)).isEmpty();
+        if (commitsDuringSync) {
+            leader.sends(PacketType.COMMITANDACTIVATE, z(2, 2), designated(3)).upToDate();
+        } else {
+            leader.upToDate();
+            assertThat(follower.disk().committed()).isEqualTo(FIRST);
+            assertThat(follower.status().isServing()).isFalse();
+            leader.sends(PacketType.COMMITANDACTIVATE, z(2, 2), designated(3));
+        }
+
+        assertThat(follower.disk().committed()).isEqualTo(next);
+        assertThat(follower.status().isServing()).isTrue();
         assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8())
                 .isEqualTo(next.text());
     }

@@ -250,6 +250,9 @@ final class LearnerBroadcast {
     }
 
     private void commitThrough(Zxid zxid) {
+        if (retained != null) {
+            retained.activateThrough(zxid);
+        }
         if (history.commitThrough(clock.now(), zxid) > 0) {
             history.traceFirstCommit(zxid, out);
         }

@@ -383,12 +383,12 @@ final class LearnerSynchronization {
 
     /**
      * Compat: during a reconfiguration, a ZooKeeper leader sends the uncommitted configuration in NEWLEADER (ZAB-14), and an observer does
-     * not receive the proposal. Such a configuration has a version from this epoch that is above the last applied zxid.
+     * not receive the proposal. Such a configuration has a version from this epoch that is above the last applied zxid. With a
+     * retained log, the tree can contain uncommitted transactions, so the last committed zxid counts instead.
      */
     private boolean isOnlyProposed(Configuration configuration) {
         Zxid version = new Zxid(configuration.version());
-        return version.epoch() == epoch
-                && version.counter() > 0
-                && version.isAfter(history.tree().lastApplied());
+        Zxid committed = retained == null ? history.tree().lastApplied() : history.lastCommitted();
+        return version.epoch() == epoch && version.counter() > 0 && version.isAfter(committed);
     }
 }

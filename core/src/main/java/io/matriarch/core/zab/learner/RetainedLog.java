@@ -1,9 +1,12 @@
 package io.matriarch.core.zab.learner;
 
 import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +22,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Deviation: a ZooKeeper follower truncates.
  */
 public final class RetainedLog {
+    private final ZabContext zab;
     private final History history;
     private final Zxid above;
     private final Zxid end;
 
-    private RetainedLog(History history, Zxid above) {
-        this.history = history;
+    /** The uncommitted reconfigurations that were replayed into the tree. Their commits apply nothing, but must activate them. */
+    private final Deque<Proposal> reconfigurations = new ArrayDeque<>();
+
+    private RetainedLog(ZabContext zab, Zxid above, Deque<Proposal> proposedAgain) {
+        this.zab = zab;
+        this.history = zab.history();
         this.above = above;
         this.end = history.lastLogged();
+        for (Proposal proposal : proposedAgain) {
+            if (proposal.txn().header().type() == OpCode.RECONFIG && isInTree(proposal.zxid())) {
+                reconfigurations.addLast(proposal);
+            }
+        }
     }
 
     /** Returns the suffix to keep despite the TRUNC in {@code buffer}; null if there is no TRUNC or it must be obeyed. */
@@ -34,20 +47,20 @@ public final class RetainedLog {
         Zxid cut = buffer.truncateTo();
         Zxid end = zab.history().lastLogged();
         boolean isOfThisEpoch = cut != null && end.isAfter(cut) && end.epoch() == epoch;
-        if (!isOfThisEpoch || buffer.isLeaderMatriarch() || zab.isObserver() || !isProposedAgain(buffer, end)) {
+        boolean isProposedAgain = !end.isAfter(buffer.last());
+        if (!isOfThisEpoch || buffer.isLeaderMatriarch() || zab.isObserver() || !isProposedAgain) {
             return null;
         }
-        return new RetainedLog(zab.history(), cut);
+        return new RetainedLog(zab, cut, buffer.uncommitted());
     }
 
-    /**
-     * Whether the leader has resent the whole suffix. A reconfiguration rules out retention: it must take effect at its commit, but may
-     * already have been replayed into the tree.
-     */
-    private static boolean isProposedAgain(SynchronizationBuffer buffer, Zxid end) {
-        return !end.isAfter(buffer.last())
-                && buffer.uncommitted().stream()
-                        .noneMatch(proposal -> proposal.txn().header().type() == OpCode.RECONFIG);
+    /** Activates the replayed reconfigurations up to {@code committed}. */
+    void activateThrough(Zxid committed) {
+        while (!reconfigurations.isEmpty()
+                && !reconfigurations.getFirst().zxid().isAfter(committed)) {
+            zab.configurations().applied(reconfigurations.removeFirst().txn());
+            history.showConfig(zab.now());
+        }
     }
 
     /** The zxid of the TRUNC. Everything up to it is committed. */

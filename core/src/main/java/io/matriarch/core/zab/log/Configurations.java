@@ -54,7 +54,7 @@ public final class Configurations {
     }
 
     /** Called when a transaction is applied. A configuration in it becomes the committed one. */
-    void applied(Txn txn) {
+    public void applied(Txn txn) {
         Configuration agreed = configurationIn(txn);
         if (agreed != null) {
             commit(agreed);
