@@ -53,10 +53,11 @@ final class AccessControl {
      * Returns the ACL to store for the one that a client sent (CLIENT-11.3). Duplicates are removed, and "auth" is replaced by the client's
      * identities.
      *
-     * @return null if the ACL is invalid, which the client receives as INVALID_ACL
+     * @return null if the ACL is invalid, which the client receives as INVALID_ACL. If the ACL exceeds {@code limit}, the result is only a
+     *     part of it that also exceeds the limit, because a request of 1 MB could expand to gigabytes
      */
     @Nullable
-    List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities) {
+    List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities, TxnLimit limit) {
         if (given == null || given.isEmpty()) {
             return null;
         }
@@ -64,18 +65,21 @@ final class AccessControl {
             return Acl.OPEN;
         }
         List<Acl> fixed = new ArrayList<>(given.size());
+        long expandedBytes = 0;
         for (Acl entry : new LinkedHashSet<>(given)) {
             Id id = entry.id();
-            if (AUTH.equals(id.scheme())) {
-                int before = fixed.size();
-                addOwn(entry.perms(), identities, fixed);
-                if (fixed.size() == before) {
+            if (!AUTH.equals(id.scheme())) {
+                if (!isWellFormed(id)) {
                     return null;
                 }
-            } else if (isWellFormed(id)) {
                 fixed.add(entry);
-            } else {
-                return null;
+            } else if (!limit.isExceededBy(expandedBytes)) {
+                List<Acl> own = grantToOwn(entry.perms(), identities);
+                if (own.isEmpty()) {
+                    return null;
+                }
+                fixed.addAll(own);
+                expandedBytes += Acl.sizeOf(own) - Acl.sizeOf(List.of());
             }
         }
         return fixed;
@@ -144,12 +148,14 @@ final class AccessControl {
         return scheme != null && scheme.isWellFormed(id.id());
     }
 
-    private void addOwn(int perms, List<Id> identities, List<Acl> to) {
+    private List<Acl> grantToOwn(int perms, List<Id> identities) {
+        List<Acl> own = new ArrayList<>();
         for (Id identity : identities) {
             AclScheme scheme = schemes.find(identity.scheme());
             if (scheme != null && scheme.isAuthenticated()) {
-                to.add(new Acl(perms, identity));
+                own.add(new Acl(perms, identity));
             }
         }
+        return own;
     }
 }

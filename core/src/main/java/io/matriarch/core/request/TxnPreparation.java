@@ -99,7 +99,7 @@ public final class TxnPreparation {
         this.access = config.access();
         this.pending = new PendingTree(tree, isDigesting);
         this.quotas = new QuotaChecks(tree, config.enforcesQuotas());
-        this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas);
+        this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas, limit);
         this.admission = new WriteAdmission(tree, new MemoryLimits(MemoryBudget.UNLIMITED, () -> 0), effect -> {});
     }
 

@@ -41,17 +41,19 @@ final class ZnodeChanges {
     private final AccessControl access;
     private final ZnodeConfig config;
     private final QuotaChecks quotas;
+    private final TxnLimit limit;
 
     /** The context of an operation: the caller's session and identities, and the zxid and time of the transaction. */
     record Call(long sessionId, List<Id> identities, long zxid, long wallMillis) {}
 
     /** Creates an instance. {@code isAlive} tests whether a session is global and has not ended. */
-    ZnodeChanges(PendingTree pending, LongPredicate isAlive, ZnodeConfig config, QuotaChecks quotas) {
+    ZnodeChanges(PendingTree pending, LongPredicate isAlive, ZnodeConfig config, QuotaChecks quotas, TxnLimit limit) {
         this.pending = pending;
         this.isAlive = isAlive;
         this.access = config.access();
         this.config = config;
         this.quotas = quotas;
+        this.limit = limit;
     }
 
     /** Returns the body of a transaction or of a multi part; an {@link ErrorTxn} if a check fails. */
@@ -92,7 +94,7 @@ final class ZnodeChanges {
         if (slash < 0 || given.indexOf('\0') >= 0) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<Acl> acl = access.fixUp(request.acl(), call.identities);
+        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit);
         if (acl == null) {
             return failed(ErrorCode.INVALID_ACL);
         }
@@ -269,7 +271,7 @@ final class ZnodeChanges {
         if (!ZnodePath.isValid(request.path())) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<Acl> acl = access.fixUp(request.acl(), call.identities);
+        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit);
         if (acl == null) {
             return failed(ErrorCode.INVALID_ACL);
         }

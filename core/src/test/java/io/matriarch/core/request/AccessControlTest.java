@@ -50,8 +50,8 @@ class AccessControlTest {
     @Test
     void fixUpOf11p3() {
         List<Id> ids = List.of(IP, PAT, new Id("digest", "two:h"), SUPER);
-        assertThat(ACCESS.fixUp(null, ids)).isNull();
-        assertThat(ACCESS.fixUp(List.of(), ids)).isNull();
+        assertThat(ACCESS.fixUp(null, ids, TxnLimit.NONE)).isNull();
+        assertThat(ACCESS.fixUp(List.of(), ids, TxnLimit.NONE)).isNull();
         assertThat(fixUp(ids, acl(1, "world", "anyone"), acl(1, "world", "anyone"), acl(2, "ip", "1.2.3.4")))
                 .containsExactly(acl(1, "world", "anyone"), acl(2, "ip", "1.2.3.4"));
         assertThat(fixUp(ids, acl(5, "auth", null)))
@@ -70,7 +70,7 @@ class AccessControlTest {
     }
 
     private static List<Acl> fixUp(List<Id> identities, Acl... entries) {
-        return ACCESS.fixUp(List.of(entries), identities);
+        return ACCESS.fixUp(List.of(entries), identities, TxnLimit.NONE);
     }
 
     /** CLIENT-11.4: the name in a certificate counts from the first request on, beside the address. */
@@ -81,7 +81,7 @@ class AccessControlTest {
         List<Id> identities = new ClientConnection(client, new Now(0, 0)).identities;
         assertThat(identities).containsExactly(IP, subject);
         AccessControl access = with(AclSchemes.DEFAULT.with("x509", id -> id.startsWith("CN=")));
-        assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities))
+        assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities, TxnLimit.NONE))
                 .containsExactly(acl(31, "x509", "CN=pat,O=example"));
         assertThat(access.permits(List.of(acl(31, "x509", "CN=pat,O=example")), Permission.WRITE, identities))
                 .isTrue();
@@ -94,7 +94,8 @@ class AccessControlTest {
     void saslEntriesNameUsersAndPrincipals() {
         AccessControl access = with(AclSchemes.DEFAULT.with("sasl", new SaslScheme("anybody")));
         List<Id> bob = List.of(IP, new Id("sasl", "bob"));
-        assertThat(access.fixUp(List.of(acl(31, "auth", "")), bob)).containsExactly(acl(31, "sasl", "bob"));
+        assertThat(access.fixUp(List.of(acl(31, "auth", "")), bob, TxnLimit.NONE))
+                .containsExactly(acl(31, "sasl", "bob"));
         for (String entry : new String[] {"bob", "anybody"}) {
             assertThat(access.permits(List.of(acl(31, "sasl", entry)), Permission.READ, bob))
                     .as(entry)
@@ -106,12 +107,14 @@ class AccessControlTest {
                         List.of(acl(31, "sasl", "bob")), Permission.READ, List.of(IP, new Id("sasl", "super"))))
                 .isTrue();
         for (String good : new String[] {"", "bob", "a/b/c", "bob@HERE", "zk/host@HERE", "@"}) {
-            assertThat(access.fixUp(List.of(acl(1, "sasl", good)), bob))
+            assertThat(access.fixUp(List.of(acl(1, "sasl", good)), bob, TxnLimit.NONE))
                     .as(good)
                     .isNotNull();
         }
         for (String bad : new String[] {"a@b@c", "a/b/c@d", "a@b/c"}) {
-            assertThat(access.fixUp(List.of(acl(1, "sasl", bad)), bob)).as(bad).isNull();
+            assertThat(access.fixUp(List.of(acl(1, "sasl", bad)), bob, TxnLimit.NONE))
+                    .as(bad)
+                    .isNull();
         }
     }
 
@@ -123,7 +126,7 @@ class AccessControlTest {
         assertThat(ACCESS.permits(old, Permission.READ, bob)).isFalse();
         assertThat(ACCESS.permits(old, Permission.READ, List.of(IP, SUPER))).isTrue();
         assertThat(AccessControl.redacted(old)).isEqualTo(old);
-        assertThat(ACCESS.fixUp(old, bob)).isNull();
+        assertThat(ACCESS.fixUp(old, bob, TxnLimit.NONE)).isNull();
     }
 
     /** Compat: whose scheme access lists do not know is told the scheme only. */

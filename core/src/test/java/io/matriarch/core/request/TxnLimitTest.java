@@ -131,6 +131,27 @@ class TxnLimitTest {
         assertThat(size).isBetween((long) LIMIT, 2L * LIMIT + 1000);
     }
 
+    /** Each of these entries expands to all identities. */
+    @Test
+    void anAclStopsExpandingAtTheLimit() {
+        identities = manyIdentities();
+        List<Acl> acl = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) {
+            acl.add(new Acl(31, new Id("auth", "x" + i)));
+        }
+        apply(becomes(create("/n", 1, Acl.OPEN, 0)));
+
+        assertRefused(becomes(create("/o", 0, acl, 0)));
+        assertRefused(becomes(new Request.SetAcl("/n", acl, -1)));
+
+        assertThat(refused).hasSize(2).allSatisfy(report -> {
+            long size = Long.parseLong(report.substring(report.lastIndexOf(' ') + 1));
+            assertThat(size).isBetween((long) LIMIT, 2L * LIMIT + 1000);
+        });
+        acl.add(new Acl(31, new Id("unknown", "x")));
+        assertThat(becomes(create("/o", 0, acl, 0)).body()).isEqualTo(new ErrorTxn(ErrorCode.INVALID_ACL));
+    }
+
     @Test
     void aFailedMultiThatIsTooLongIsRefusedToo() {
         assertRefused(becomes(
