@@ -20,6 +20,10 @@ podman() { command podman --root "$work/images" --runroot "$work/run" --runtime 
 clean() {
     podman rm --all --force --time 1 > /dev/null 2>&1 || true
     for host in 0 1 2 3; do ip netns delete "$net-$host" 2> /dev/null || true; done
+    # Podman's cleanup processes outlive the containers, and mount the directory again.
+    within 10 remove_work || remove_work
+}
+remove_work() {
     umount "$work/images/overlay" 2> /dev/null || true
     rm -rf "$work"
 }
