@@ -96,21 +96,48 @@ for word in $user_options; do
     case $word in -XX:+Use*GC | -XX:-UseSerialGC | -XX:+AggressiveHeap) serial= ;; esac
 done
 
-set_server_options() {
-    # Almost all server allocations are short-lived, so a young generation much larger than the CPU caches gains nothing. It also
-    # slows failover: the kernel frees a killed process's memory (8 ms per 100 MB) before closing its sockets.
-    young_mb=96
-    # In a small heap, the old generation of the serial collector must still hold a full tree, or every collection is a full one.
+# Sets heap_mb to the maximum heap size that the user gave, or to nothing if the JVM derives it from the machine's memory.
+find_heap_size() {
+    heap_mb=
     for word in $user_options; do
         case $word in
-            -Xmx[1-9][0-9][mM] | -Xmx[1-3][0-9][0-9][mM] | -Xmx4[0-7][0-9][mM])
-                word=${word#-Xmx}
-                young_mb=$((${word%?} / 5))
-                ;;
-            -Xmx*) young_mb=96 ;;
+            -Xmx*) size=${word#-Xmx} ;;
+            -XX:MaxHeapSize=*) size=${word#*=} ;;
+            *) continue ;;
+        esac
+        size=${size#"${size%%[!0]*}"}
+        case ${size%[kKmMgGtT]}/$size in
+            /* | *[!0-9]*/*) heap_mb= ;;
+            *[kK]) heap_mb=$((${size%?} >> 10)) ;;
+            *[mM]) heap_mb=${size%?} ;;
+            *[gG]) heap_mb=$((${size%?} << 10)) ;;
+            *[tT]) heap_mb=$((${size%?} << 20)) ;;
+            *) heap_mb=$((size >> 20)) ;;
         esac
     done
-    options="-XX:+ExitOnOutOfMemoryError -XX:MaxNewSize=${young_mb}m"
+}
+
+# Almost all server allocations are short-lived, so a young generation much larger than the CPU caches gains nothing. It also slows
+# failover: the kernel frees a killed process's memory (8 ms per 100 MB) before closing its sockets. Only G1 shrinks it when the tree
+# needs the room. With other collectors it must stay within a fifth of the heap.
+set_generations() {
+    find_heap_size
+    if [ -n "$heap_mb" ]; then
+        generations=-XX:MaxNewSize=$((heap_mb < 480 ? heap_mb / 5 : 96))m
+    elif [ -n "$serial" ]; then
+        # The user selected no collector, and in a small container the JVM would select the serial one.
+        generations="-XX:MaxNewSize=96m -XX:+UseG1GC"
+    else
+        case $user_options in
+            *-XX:+UseSerialGC* | *-XX:+UseParallelGC*) generations=-XX:NewRatio=4 ;;
+            *) generations=-XX:MaxNewSize=96m ;;
+        esac
+    fi
+}
+
+set_server_options() {
+    set_generations
+    options="-XX:+ExitOnOutOfMemoryError $generations"
     # The server is alone in this JVM, so it may compare its memory accounting with the live heap.
     options="$options -Dmatriarch.ownsHeap=true"
     # ExitOnOutOfMemoryError alone exits with status 3, which supervisors take to mean an unusable data directory that a restart

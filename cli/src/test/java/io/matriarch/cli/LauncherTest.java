@@ -174,6 +174,28 @@ class LauncherTest {
         assertThat(words).containsSubsequence("-XX:MaxNewSize=96m", "-XX:MaxNewSize=1g", "-Xmx2g", "server", "zoo.cfg");
     }
 
+    /** With a young generation of 96 MB in a heap of 128 MB, the serial collector runs out of memory at 35 MB of data. */
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx128m, -XX:MaxNewSize=25m",
+        "-Xmx131072K, -XX:MaxNewSize=25m",
+        "-Xmx134217728, -XX:MaxNewSize=25m",
+        "-Xmx1g -XX:MaxHeapSize=0128m, -XX:MaxNewSize=25m",
+        "-Xmx128m -Xmx1G, -XX:MaxNewSize=96m",
+        "'', -XX:MaxNewSize=96m -XX:+UseG1GC",
+        "-XX:MaxRAMPercentage=25, -XX:MaxNewSize=96m -XX:+UseG1GC",
+        "-Xmxlarge, -XX:MaxNewSize=96m -XX:+UseG1GC",
+        "-XX:+UseG1GC, -XX:MaxNewSize=96m -XX:+UseG1GC",
+        "-XX:+UseSerialGC, -XX:NewRatio=4 -XX:+UseSerialGC",
+        "-XX:+UseParallelGC -Xmx1g, -XX:MaxNewSize=96m -XX:+UseParallelGC"
+    })
+    void theOldGenerationHoldsAFullTreeHoweverTheHeapIsSized(String flags, String expected)
+            throws IOException, InterruptedException {
+        assertThat(run(jdk, flags, "server", "zoo.cfg"))
+                .filteredOn(word -> word.matches("-XX:(MaxNewSize=.*|NewRatio=.*|[+]Use.*GC)"))
+                .containsExactly(expected.split(" "));
+    }
+
     /** Status 3, which ExitOnOutOfMemoryError alone would give, tells systemd not to restart the server. */
     @Test
     void aServerThatRunsOutOfMemoryIsKilledAfterTheUsersOwnCommand() throws IOException, InterruptedException {

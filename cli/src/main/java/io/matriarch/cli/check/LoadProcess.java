@@ -29,6 +29,11 @@ final class LoadProcess {
     private static final String RESULT = "result ";
     private static final long PROGRESS_NANOS = 100_000_000;
 
+    /** The launcher limits the young generation to this size, and to a fifth of the heap. */
+    private static final long MAX_YOUNG_BYTES = 96L << 20;
+
+    private static final int YOUNG_DIVISOR = 5;
+
     /** The exit code of -XX:+ExitOnOutOfMemoryError. */
     private static final int EXIT_OUT_OF_MEMORY = 3;
 
@@ -66,7 +71,7 @@ final class LoadProcess {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heap.loadBytes(),
-                "-XX:MaxNewSize=96m",
+                "-XX:MaxNewSize=" + Math.min(MAX_YOUNG_BYTES, heap.loadBytes() / YOUNG_DIVISOR),
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xlog:disable"));
         if (Runtime.version().feature() >= 25) {
