@@ -12,6 +12,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,23 @@ class LogDiffClausesTest {
         assertThat(one.got()).endsWith("CLOSED");
 
         assertThat(behind(1, z(1, 1)).got()).contains("SNAP (2,0)");
+    }
+
+    @Test
+    void aDiffThatCostTheQuorumIsNotTriedAgainInTheNextEpoch() {
+        leader.with(new MemoryBudget(1L << 30, 1_500)).elected();
+        ScriptedLearner first = leader.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
+        leader.step(new Event.LinkWritable(first.link()));
+        assertThat(first.got()).endsWith("CLOSED");
+        leader.afterMillis(2L * PeerFixture.INIT_LIMIT * PeerFixture.TICK);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+
+        ScriptedLearner second =
+                leader.elected().learner(1).ofOurs().followerInfo(2).ackEpoch(1, z(1, 1));
+
+        assertThat(second.got()).contains("SNAP (3,0)");
+        second.takesSnapshot().ackNewLeader();
+        assertThat(leader.status().isServing()).isTrue();
     }
 
     @Test

@@ -52,12 +52,13 @@ final class LeaderSynchronization {
     /** Sets the epoch that learners are synchronized to. */
     void enter(long next) {
         epoch = next;
-        hasLogFailed = false;
+        hasLogFailed = history.hasLogCostQuorum();
     }
 
     /** From now on, only committed entries are sent with a COMMIT. Before establishment, the leader's whole history is. */
     void established() {
         isEstablished = true;
+        history.setLogCostQuorum(false);
     }
 
     /** Starts sending a learner what it lacks. An observer is rejected if too many synchronizations of that kind are running. */
@@ -164,8 +165,7 @@ final class LeaderSynchronization {
         if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
             sync.logPart = null;
             if (part.isDiffSent) {
-                hasLogFailed = true;
-                links.drop(link, "the log could not be read to the end; a snapshot is needed");
+                abandonLog(link, "the log could not be read to the end");
             } else {
                 sync.takesSnapshot = true;
                 beginSnapshot(link, sync);
@@ -178,8 +178,7 @@ final class LeaderSynchronization {
         }
         if (part.sentHeapBytes > history.memory().treeLimitBytes()) {
             // ZooKeeper and older releases buffer the whole DIFF.
-            hasLogFailed = true;
-            links.drop(link, "the missing part of the log is too large for its heap; a snapshot is needed");
+            abandonLog(link, "the missing part of the log is too large for its heap");
             return;
         }
         boolean isDone = read.progress() == Event.LogRead.Progress.DONE;
@@ -197,6 +196,13 @@ final class LeaderSynchronization {
         } else {
             out.emit(new Effect.AwaitWritable(link.id));
         }
+    }
+
+    /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
+    private void abandonLog(LearnerLink link, String reason) {
+        hasLogFailed = true;
+        history.setLogCostQuorum(!isEstablished);
+        links.drop(link, reason + "; a snapshot is needed");
     }
 
     // --- SNAP ----------------------------------------------------------------------------------------------------

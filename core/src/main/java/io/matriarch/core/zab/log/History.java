@@ -51,6 +51,8 @@ public final class History {
     /** Whether {@link #tree} is only an outline, until a snapshot or a reload replaces it. */
     private boolean isReleased;
 
+    private boolean hasLogCostQuorum;
+
     private long appendedHeapBytes;
     private @Nullable Damage damage;
 
@@ -189,6 +191,15 @@ public final class History {
     /** The transactions that are logged but not yet committed, oldest first. */
     public Deque<Proposal> pending() {
         return pending;
+    }
+
+    /** Whether a DIFF from this log failed partway while this server was gathering a quorum, and it has not led since (ZAB-R11). */
+    public boolean hasLogCostQuorum() {
+        return hasLogCostQuorum;
+    }
+
+    public void setLogCostQuorum(boolean hasCost) {
+        hasLogCostQuorum = hasCost;
     }
 
     public RecentCommits recentCommits() {
