@@ -6,16 +6,19 @@ import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.peer.MemoryDisk;
+import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.StoredZnodes;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.disk.NodeRecord;
@@ -106,6 +109,28 @@ class FullHeapReplicationTest {
             joining.ack(leader.status().lastLogged());
         }
         assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 2, 3, 4, 5, 6, 7);
+    }
+
+    @Test
+    void r36_aFollowerThatStallsInItsSnapshotDelaysWritesForOneTick() {
+        int tickMillis = 2_000;
+        Configuration all = PeerFixture.configuration(3, 3);
+        PeerConfig config = new PeerConfig(new ServerId(3), all, all, Limits.ofTicks(tickMillis, 20, 10));
+        PeerFixture leader = server(3, 300_000);
+        leader.restartWith(config.replicationBytes(300_000), leader.disk().recovered())
+                .step(new Event.TimePassed());
+        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
+        two.forwards(WRITER, 0, new Request.CreateSession(40_000)).ack(z(2, 1));
+        leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
+        for (int i = 1; i <= 3; i++) {
+            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
+                    .ack(leader.status().lastLogged());
+        }
+        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 2));
+
+        leader.afterMillis(tickMillis + 100);
+
+        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 4));
     }
 
     @Test

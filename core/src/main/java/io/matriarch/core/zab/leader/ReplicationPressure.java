@@ -74,8 +74,9 @@ final class ReplicationPressure {
         if (pressure == Pressure.NONE || isRecent(sync.progressNanos)) {
             return pressure;
         }
-        // A learner shows no progress while it installs a snapshot.
-        return zab.now().millisSince(sync.progressNanos) < zab.limits().syncMillis() ? Pressure.HIGH : Pressure.NONE;
+        // A learner shows no progress while it installs a snapshot. Pings wait behind writes, and the shortest session
+        // has two ticks.
+        return zab.now().millisSince(sync.progressNanos) < zab.limits().tickMillis() ? Pressure.HIGH : Pressure.NONE;
     }
 
     private boolean isRecent(long nanos) {
