@@ -276,7 +276,13 @@ final class WaitReport {
         if (difference != null) {
             return difference + "; use the same server lines on all servers";
         }
-        return status.role() == PeerState.LOOKING && isQuorumAvailable() ? describeVote(voter, notification) : null;
+        return status.role() == PeerState.LOOKING && isQuorumAvailable()
+                ? describeVote(
+                        voter,
+                        notification.state(),
+                        notification.leader(),
+                        quorum.with(voter).obstacle(now))
+                : null;
     }
 
     /** Returns another server that reports the election address configured for {@code voter}, or null if there is none. */
@@ -313,19 +319,18 @@ final class WaitReport {
         };
     }
 
-    /** Describes an available voter when a quorum is available: its vote or role, and whether its quorum port is unreachable. */
-    private String describeVote(ServerId voter, Notification notification) {
-        Obstacle way = quorum.with(voter).obstacle(now);
+    /**
+     * Describes an available voter when a quorum is available: its vote or role, and the obstacle on its quorum port. That port is closed
+     * for a good reason unless the voter leads or wants to.
+     */
+    static String describeVote(ServerId voter, PeerState state, ServerId leader, @Nullable Obstacle way) {
         String stand =
-                switch (notification.state()) {
+                switch (state) {
                     case LEADING -> "it is the leader";
-                    case FOLLOWING, OBSERVING -> "it follows server " + notification.leader();
-                    case LOOKING ->
-                        notification.leader().value() < 0
-                                ? "it votes for no server"
-                                : "it votes for server " + notification.leader();
+                    case FOLLOWING, OBSERVING -> "it follows server " + leader;
+                    case LOOKING -> leader.value() < 0 ? "it votes for no server" : "it votes for server " + leader;
                 };
-        return way == null
+        return way == null || !leader.equals(voter)
                 ? stand
                 : stand + ", but this server cannot follow it: on its quorum port, " + way.text()
                         + "; free that port on that server, and open it in the firewall";
