@@ -1,6 +1,9 @@
 package io.matriarch.core.zab;
 
+import static io.matriarch.core.peer.Entries.both;
 import static io.matriarch.core.peer.Entries.entries;
+import static io.matriarch.core.peer.Entries.entry;
+import static io.matriarch.core.peer.Entries.path;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +13,13 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +30,14 @@ class LogDiffClausesTest {
 
     private static final int ENTRIES = ReplicationConfig.DEFAULT.windowEntries() + TRIMMED;
 
-    private final PeerFixture leader =
-            new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, ENTRIES)));
+    /** Only the large entry exceeds this, and the first batch does not predict it. */
+    private static final MemoryBudget LIMIT = new MemoryBudget(1L << 30, 3_000);
+
+    private static final LogEntry LARGE =
+            entry(0, 0, z(1, 4), OpCode.SET_DATA, new SetDataTxn(path(z(1, 1)), Bytes.wrap(new byte[2000]), 1));
+
+    private final PeerFixture leader = new PeerFixture(
+            3, 3, new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 3), List.of(LARGE), entries(1, 5, ENTRIES))));
 
     private ScriptedLearner behind(long sid, Zxid p) {
         return leader.learner(sid).ofOurs().followerInfo(1).ackEpoch(-1, p);
@@ -62,8 +75,15 @@ class LogDiffClausesTest {
     }
 
     @Test
-    void aLearnerGetsASnapshotIfTheLogIsTooLargeForItsHeap() {
+    void aDiffThatWillBeTooLargeDoesNotStart() {
         leader.with(new MemoryBudget(1L << 30, 1_500)).leadsWith(2);
+
+        assertThat(behind(1, z(1, 1)).got()).startsWith("LEADERINFO (2,0)", "SNAP (2,0)");
+    }
+
+    @Test
+    void aLearnerGetsASnapshotIfTheLogIsTooLargeForItsHeap() {
+        leader.with(LIMIT).leadsWith(2);
         ScriptedLearner one = behind(1, z(1, 1));
         leader.step(new Event.LinkWritable(one.link()));
         assertThat(one.got()).endsWith("CLOSED");
@@ -73,7 +93,7 @@ class LogDiffClausesTest {
 
     @Test
     void aDiffThatCostTheQuorumIsNotTriedAgainInTheNextEpoch() {
-        leader.with(new MemoryBudget(1L << 30, 1_500)).elected();
+        leader.with(LIMIT).elected();
         ScriptedLearner first = leader.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
         leader.step(new Event.LinkWritable(first.link()));
         assertThat(first.got()).endsWith("CLOSED");

@@ -163,12 +163,11 @@ final class LeaderSynchronization {
     private void logRead(
             LearnerLink link, LearnerState.Synchronizing sync, LearnerState.LogPart part, Event.LogRead read) {
         if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
-            sync.logPart = null;
             if (part.isDiffSent) {
+                sync.logPart = null;
                 abandonLog(link, "the log could not be read to the end");
             } else {
-                sync.takesSnapshot = true;
-                beginSnapshot(link, sync);
+                switchToSnapshot(link, sync);
             }
             return;
         }
@@ -176,8 +175,14 @@ final class LeaderSynchronization {
             part.sentHeapBytes +=
                     PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entry.payload().length());
         }
+        // ZooKeeper and older releases buffer the whole DIFF.
+        if (!part.isDiffSent
+                && expectedHeapBytes(part, read.entries()) > history.memory().treeLimitBytes()) {
+            out.emit(new Effect.EndLogRead(link.id.value()));
+            switchToSnapshot(link, sync);
+            return;
+        }
         if (part.sentHeapBytes > history.memory().treeLimitBytes()) {
-            // ZooKeeper and older releases buffer the whole DIFF.
             abandonLog(link, "the missing part of the log is too large for its heap");
             return;
         }
@@ -196,6 +201,22 @@ final class LeaderSynchronization {
         } else {
             out.emit(new Effect.AwaitWritable(link.id));
         }
+    }
+
+    /** Extrapolates the size of the whole range from its first batch. Of earlier epochs, only that batch is known. */
+    private static long expectedHeapBytes(LearnerState.LogPart part, List<LogEntry> first) {
+        if (first.isEmpty()) {
+            return 0;
+        }
+        Zxid last = first.get(first.size() - 1).zxid();
+        long rest = part.upTo.counter() - (last.epoch() == part.upTo.epoch() ? last.counter() : 0);
+        return part.sentHeapBytes + part.sentHeapBytes / first.size() * rest;
+    }
+
+    private void switchToSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
+        sync.logPart = null;
+        sync.takesSnapshot = true;
+        beginSnapshot(link, sync);
     }
 
     /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
