@@ -33,7 +33,7 @@ public final class HeapLedger {
     private final Reservation watches;
     private final Reservation connections;
     private LongSupplier layoutBytes = () -> 0;
-    private LongSupplier sessionBytes = () -> 0;
+    private LongSupplier sessionCount = () -> 0;
     private long correctionBytes;
     private long peakProposalBytes;
     private long openOutputBytes;
@@ -50,7 +50,12 @@ public final class HeapLedger {
     /** Counts the tree and its sessions as a JVM with {@code layout} stores them. */
     public void setLayout(HeapLayout layout, Supplier<DataTree> tree) {
         layoutBytes = () -> tree.get().heapBytes(layout) - tree.get().heapBytes();
-        sessionBytes = () -> (long) tree.get().sessionCount() * HeapEstimate.SESSION_BYTES;
+        sessionCount = () -> tree.get().sessionCount();
+    }
+
+    /** The sessions of the ensemble. No more clients than that can return to this server. */
+    public long sessionCount() {
+        return sessionCount.getAsLong();
     }
 
     /** Converts the tree's size or limit from {@link HeapLayout#STANDARD} to bytes of this JVM. */
@@ -64,7 +69,7 @@ public final class HeapLedger {
     public long stateBytes() {
         return treeBytes.getAsLong()
                 + layoutBytes.getAsLong()
-                + sessionBytes.getAsLong()
+                + sessionCount() * HeapEstimate.SESSION_BYTES
                 + watches.usedBytes()
                 + connections.usedBytes();
     }
@@ -172,7 +177,7 @@ public final class HeapLedger {
         return budget.usableBytes()
                 - budget.minBufferBytes()
                 - layoutBytes.getAsLong()
-                - sessionBytes.getAsLong()
+                - sessionCount() * HeapEstimate.SESSION_BYTES
                 - correctionBytes
                 - budget.reserveBytes()
                 - watches.reservedBytes()

@@ -49,10 +49,11 @@ public final class Reservation {
         return true;
     }
 
-    /** Releases the unused part at once, because the client that needed it cannot return. */
-    public void release() {
-        peakBytes = usedBytes;
-        reservedBytes = Math.min(reservedBytes, usedBytes + marginBytes);
+    /** Releases the unused part at once, as far as it exceeds {@code claimedBytes}, which the remaining sessions may need again. */
+    public void releaseAbove(long claimedBytes) {
+        long keptBytes = Math.max(usedBytes, claimedBytes);
+        peakBytes = Math.min(peakBytes, keptBytes);
+        reservedBytes = Math.min(reservedBytes, keptBytes + marginBytes);
     }
 
     public long reservedBytes() {

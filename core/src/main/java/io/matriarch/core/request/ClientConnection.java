@@ -141,6 +141,9 @@ final class ClientConnection {
     /** The most heap that its watches and identities used while there was room for more. */
     long acceptedStateBytes;
 
+    /** The most that {@link WatchClaims} has recorded for this connection. */
+    long claimedBytes;
+
     /** The highest zxid in a response. Events do not count, because clients do not remember their zxids. */
     long answeredZxid;
 

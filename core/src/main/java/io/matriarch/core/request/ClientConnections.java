@@ -36,6 +36,8 @@ final class ClientConnections {
     /** The sessions that were last disconnected for reading slowly, oldest first. */
     private final Set<Long> slowReaders = new LinkedHashSet<>();
 
+    private final WatchClaims claims = new WatchClaims();
+
     private List<Id> lastIdentities = List.of();
     private long identityBytes;
 
@@ -106,7 +108,24 @@ final class ClientConnections {
     /** Unregisters a session that has ended. Returns its connection, which stays open. */
     @Nullable
     ClientConnection release(long sessionId) {
+        claims.ended(sessionId);
         return bySession.remove(sessionId);
+    }
+
+    WatchClaims claims() {
+        return claims;
+    }
+
+    /** The heap use of the watches and identities of a connection. */
+    long stateBytes(ClientConnection link) {
+        return watches.heapBytes(link.id) + link.identityBytes;
+    }
+
+    /** Records the current claim of the session of {@code link}, if it has one. */
+    void noteClaim(ClientConnection link) {
+        if (bySession.get(link.sessionId) == link) {
+            claims.note(link, stateBytes(link));
+        }
     }
 
     /** Adds identities to a connection. Returns false and closes it if it would have too many. */
@@ -158,6 +177,7 @@ final class ClientConnections {
 
     /** Removes all state of a connection, except for writes that may still become transactions. */
     void remove(ClientConnection link) {
+        noteClaim(link);
         links.remove(link.id.value());
         window.memory().setConnections(links.size());
         watches.removeLink(link.id, window.turns().budget().freeUnits());

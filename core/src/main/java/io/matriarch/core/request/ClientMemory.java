@@ -44,9 +44,6 @@ final class ClientMemory {
     private final Evictions evictions;
     private long nextScanNanos = Long.MAX_VALUE;
 
-    /** Whether the watches of an evicted connection are still being removed. */
-    private boolean isReleasingWatches;
-
     private record Holder(ClientConnection link, long bytes) {}
 
     ClientMemory(
@@ -94,8 +91,9 @@ final class ClientMemory {
                 link.awaitedSince = link.awaitedSince == null ? now : link.awaitedSince;
                 link.isSlowReader |= isBehind(now, link);
             }
+            connections.noteClaim(link);
             if (hasRoom) {
-                link.acceptedStateBytes = Math.max(link.acceptedStateBytes, stateBytes(link));
+                link.acceptedStateBytes = Math.max(link.acceptedStateBytes, connections.stateBytes(link));
             }
         }
         window.waiting().scan(now);
@@ -198,7 +196,7 @@ final class ClientMemory {
                     .orElseThrow();
             long deservedBytes = database.tree().heapBytes() / (link.isRestoringWatches() ? 1 : 8);
             if (reservation.usedBytes() > deservedBytes || !reservation.overdraw()) {
-                long bytes = stateBytes(link);
+                long bytes = connections.stateBytes(link);
                 evictions.begin(
                         link,
                         Cause.WATCHES,
@@ -206,26 +204,21 @@ final class ClientMemory {
                                 + " bytes of heap, and all clients together exceed the limit of "
                                 + reservation.reservedBytes() + " bytes for watches");
                 evictions.complete(now);
-                isReleasingWatches = true;
+                connections.claims().ended(link.sessionId);
             }
         }
-        if (isReleasingWatches && !watches.hasRemovals()) {
-            isReleasingWatches = false;
-            reservation.release();
+        if (!watches.hasRemovals() && connections.claims().takeEnded()) {
+            reservation.releaseAbove(connections.claims().totalBytes());
         }
     }
 
     /** The watches that were added after room became scarce. Earlier ones count only if they, and not the tree, have filled the heap. */
     private long blame(ClientConnection link) {
-        long bytes = stateBytes(link);
+        long bytes = connections.stateBytes(link);
         long limitBytes = database.memory().ledger().watches().reservedBytes();
         if (bytes == 0) {
             return Long.MIN_VALUE;
         }
         return limitBytes > database.tree().heapBytes() ? bytes : bytes - link.acceptedStateBytes;
-    }
-
-    private long stateBytes(ClientConnection link) {
-        return watches.heapBytes(link.id) + link.identityBytes;
     }
 }

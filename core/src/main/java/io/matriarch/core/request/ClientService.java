@@ -453,6 +453,7 @@ public final class ClientService {
         if (isOverdue) {
             noteEndOfLease(now);
             overdue.close(now);
+            connections.claims().retain(sessions::isKnown);
         }
         if (isOverdue || now.isAtOrAfter(memory.deadlineNanos())) {
             memory.scan(now);

@@ -71,7 +71,7 @@ class HeapLedgerTest {
     void aReleasedReservationShrinksAtOnce() {
         watches.use(40 * MB);
         watches.use(0);
-        watches.release();
+        watches.releaseAbove(0);
 
         assertThat(limits.treeLimitBytes()).isEqualTo(BUDGET.treeLimitBytes());
     }

@@ -3,6 +3,7 @@ package io.matriarch.core.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Acl;
@@ -55,6 +56,29 @@ class ClientMemoryTest {
         }
 
         assertThat(modest.heard()).doesNotContain("closed");
+    }
+
+    @Test
+    void roomStaysReservedForTheWatchesOfASessionUntilItEnds() {
+        Reservation reservation = server.database.memory().ledger().watches();
+        long idleBytes = reservation.reservedBytes();
+        TestClient absent = watching(20);
+        long absentBytes = reservation.usedBytes();
+        TestClient closing = watching(60);
+        server.clientService.linkDown(server.now(), absent.link);
+
+        closing.answer(new Request.CloseSession());
+        server.settle();
+
+        assertThat(reservation.reservedBytes()).isBetween(absentBytes, absentBytes + idleBytes + KB);
+    }
+
+    private TestClient watching(int paths) {
+        TestClient client = server.connected();
+        for (int i = 0; i < paths; i++) {
+            client.send(new Request.Exists("/" + LONG_NAME + client.sessionId + "-" + i, true));
+        }
+        return client;
     }
 
     @Test

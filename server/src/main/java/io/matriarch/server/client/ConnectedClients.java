@@ -49,6 +49,7 @@ final class ConnectedClients {
 
     private long heapBytes;
     private long directBytes;
+    private int largestLinkBytes;
 
     /** A client address and the number of its connections that count toward maxClientCnxns. */
     private static final class Origin {
@@ -154,8 +155,13 @@ final class ConnectedClients {
 
     private void resize(ClientLink link, int bytes) {
         heapBytes += bytes - link.heapBytes;
+        largestLinkBytes = Math.max(largestLinkBytes, bytes);
         link.heapBytes = bytes;
-        ledger.get().connections().use(heapBytes);
+        HeapLedger heap = ledger.get();
+        heap.connections().use(heapBytes);
+        if (bytes == 0) {
+            heap.connections().releaseAbove(heap.sessionCount() * largestLinkBytes);
+        }
     }
 
     /** Stops counting {@code link} toward maxClientCnxns. */

@@ -1,0 +1,50 @@
+package io.matriarch.core.request;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
+
+/**
+ * The most memory that each live session has used for watches and identities on this server. Only that much may be needed again, by a client
+ * that reconnects or sets the watches that have fired, so a session that ends frees its part of the reservation at once.
+ */
+final class WatchClaims {
+    private final Map<Long, Long> bySession = new HashMap<>();
+    private long totalBytes;
+    private boolean hasEnded;
+
+    /** Records the current use of a connection. */
+    void note(ClientConnection link, long bytes) {
+        if (bytes > link.claimedBytes) {
+            link.claimedBytes = bytes;
+            long before = bySession.getOrDefault(link.sessionId, 0L);
+            if (bytes > before) {
+                bySession.put(link.sessionId, bytes);
+                totalBytes += bytes - before;
+            }
+        }
+    }
+
+    /** Drops the claim of a session that has ended. */
+    void ended(long sessionId) {
+        Long bytes = bySession.remove(sessionId);
+        totalBytes -= bytes == null ? 0 : bytes;
+        hasEnded = true;
+    }
+
+    /** Drops the claims of sessions that have ended without a transaction, such as local sessions. */
+    void retain(LongPredicate isAlive) {
+        bySession.keySet().stream().filter(id -> !isAlive.test(id)).toList().forEach(this::ended);
+    }
+
+    /** Whether a session has ended since the last call. */
+    boolean takeEnded() {
+        boolean result = hasEnded;
+        hasEnded = false;
+        return result;
+    }
+
+    long totalBytes() {
+        return totalBytes;
+    }
+}
