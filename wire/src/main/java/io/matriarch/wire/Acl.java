@@ -66,6 +66,9 @@ public record Acl(int perms, Id id) {
 
     /** Returns the number of bytes that {@link #encodeList} writes. */
     public static long sizeOf(@Nullable List<Acl> acl) {
+        if (acl instanceof PackedAcl packed) {
+            return 4L + packed.encodedBytes();
+        }
         long size = 4;
         for (int i = 0; acl != null && i < acl.size(); i++) {
             Id id = acl.get(i).id();

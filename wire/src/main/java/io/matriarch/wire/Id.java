@@ -1,5 +1,6 @@
 package io.matriarch.wire;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,18 @@ public record Id(@Nullable String scheme, @Nullable String id) {
     /** The minimum encoded size of an id. */
     public static final int MIN_BYTES = 8;
 
+    private static final List<String> SHARED_SCHEMES = List.of("world", "digest", "ip", "sasl", "x509");
+
     /** Reads an id. */
     public static Id decode(JuteReader in) {
         String scheme = in.readString();
-        return new Id(scheme, in.readString());
+        int shared = scheme == null ? -1 : SHARED_SCHEMES.indexOf(scheme);
+        return new Id(shared < 0 ? scheme : SHARED_SCHEMES.get(shared), in.readString());
+    }
+
+    /** Whether all decoded ids with this scheme refer to the same string. */
+    public boolean hasSharedScheme() {
+        return scheme != null && SHARED_SCHEMES.contains(scheme);
     }
 
     @Override

@@ -71,12 +71,14 @@ final class SnapshotPrinter {
         loader.accept(piece);
         if (piece instanceof SnapshotPiece.Tables tables) {
             sessionCount = tables.sessions().size();
-            aclCount = tables.acls().size();
+            aclCount = tables.aclCount();
             tables.sessions()
                     .forEach((id, timeout) -> print(new PrintedLine("session")
                             .named("session", Report.hex(id))
                             .named("timeoutMillis", timeout)));
-            tables.acls()
+        }
+        if (piece instanceof SnapshotPiece.WithAcls part) {
+            part.acls()
                     .forEach((id, acl) ->
                             print(new PrintedLine("acl").named("acl", id).bare("entries", Operation.text(acl))));
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {

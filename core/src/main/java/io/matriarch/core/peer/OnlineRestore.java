@@ -15,12 +15,8 @@ import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
-import io.matriarch.wire.Acl;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +74,8 @@ final class OnlineRestore {
         final Event.RestoreRequested request;
         int copiedPieces;
         boolean isTreeGiven;
+
+        boolean areTablesGiven;
         boolean isEndGiven;
         boolean isWritten;
         boolean isInstalled;
@@ -150,16 +148,18 @@ final class OnlineRestore {
 
     private void writeNext(Incoming current) {
         StoredZnodes rest = current.request.rest();
-        SnapshotPiece piece = current.isTreeGiven
-                ? SnapshotPiece.End.BARE
-                : current.view.next(zab.history().config().pieceBytes());
+        SnapshotPiece piece = rest != null && current.areTablesGiven ? rest.takeAcls() : null;
+        if (piece == null) {
+            piece = current.isTreeGiven
+                    ? SnapshotPiece.End.BARE
+                    : current.view.next(zab.history().config().pieceBytes());
+        }
         if (piece == null) {
             throw new IllegalStateException("read past the end of a snapshot");
         }
         if (rest != null && piece instanceof SnapshotPiece.Tables tables) {
-            Map<Long, List<Acl>> acls = new LinkedHashMap<>(tables.acls());
-            acls.putAll(rest.acls());
-            piece = new SnapshotPiece.Tables(tables.sessions(), acls);
+            current.areTablesGiven = true;
+            piece = new SnapshotPiece.Tables(tables.sessions(), tables.acls(), tables.aclCount() + rest.aclCount());
         } else if (rest != null && piece instanceof SnapshotPiece.End && current.copiedPieces < rest.pieceCount()) {
             current.isTreeGiven = true;
             zab.out()

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,50 +248,63 @@ final class PendingTree {
         return node.exists && node.ephemeralOwner != 0;
     }
 
-    /** Deletes the session's ephemeral znodes, including pending ones, and returns their paths. This cannot be undone. */
-    List<String> closeSession(long sessionId, long zxid) {
-        List<String> paths = new ArrayList<>();
+    /** Deletes the session's ephemeral znodes, including pending ones, and passes each path to {@code deleted}. This cannot be undone. */
+    void closeSession(long sessionId, long zxid, Consumer<String> deleted) {
         boolean isFirst = sessionId != 0 && !closing.contains(sessionId);
         List<Znode> applied = isFirst ? tree.ephemeralNodes(sessionId) : List.of();
+        if (isFirst) {
+            closing.add(sessionId, zxid);
+        }
+        Siblings siblings = new Siblings(zxid);
+        Consumer<String> both = deleted.andThen(siblings::add);
         boolean hasChanges = !changed.isEmpty();
         for (Znode node : applied) {
             String path = node.path();
             if (hasChanges && changed.containsKey(path)) {
-                deleteChanged(path, sessionId, zxid, paths);
+                deleteChanged(path, sessionId, zxid, both);
             } else {
-                paths.add(path);
                 digest -= digests == null ? 0 : digests.of(node, path);
                 growth.deleted(HeapEstimate.ofZnode(path, node));
+                both.accept(path);
             }
         }
         for (PendingNode node : keptByOwner.getOrDefault(sessionId, NONE)) {
-            deleteChanged(node.path, sessionId, zxid, paths);
+            deleteChanged(node.path, sessionId, zxid, both);
         }
-        if (isFirst) {
-            closing.add(sessionId, zxid);
-        }
-        uncountChildren(paths, zxid);
-        return paths;
+        siblings.flush();
     }
 
-    private void deleteChanged(String path, long sessionId, long zxid, List<String> paths) {
+    private void deleteChanged(String path, long sessionId, long zxid, Consumer<String> deleted) {
         PendingNode node = changed.get(path);
         if (node.exists && node.ephemeralOwner == sessionId) {
-            paths.add(path);
             delete(node, zxid);
+            deleted.accept(path);
         }
     }
 
-    /** Updates the parents of deleted znodes, once for each run of siblings. */
-    private void uncountChildren(List<String> paths, long zxid) {
-        int at = 0;
-        while (at < paths.size()) {
-            String prefix = paths.get(at).substring(0, paths.get(at).lastIndexOf('/') + 1);
-            int first = at;
-            while (at < paths.size() && isChild(paths.get(at), prefix)) {
-                at++;
+    /** A run of deleted znodes with the same parent, which is updated once for all of them. */
+    private final class Siblings {
+        private final long zxid;
+        private String prefix = "/";
+        private int count;
+
+        Siblings(long zxid) {
+            this.zxid = zxid;
+        }
+
+        void add(String path) {
+            if (!isChild(path, prefix)) {
+                flush();
+                prefix = path.substring(0, path.lastIndexOf('/') + 1);
             }
-            uncountChildren(prefix.substring(0, Math.max(1, prefix.length() - 1)), at - first, zxid);
+            count++;
+        }
+
+        void flush() {
+            if (count > 0) {
+                uncountChildren(prefix.substring(0, Math.max(1, prefix.length() - 1)), count, zxid);
+            }
+            count = 0;
         }
     }
 

@@ -309,7 +309,10 @@ public final class TxnPreparation {
     // --- sessions ------------------------------------------------------------------------------------------------
 
     private TxnBody closeSession(Call call) {
-        List<String> paths = pending.closeSession(call.sessionId(), call.zxid());
+        long pathsBytes = tree.ephemeralPathsBytes(call.sessionId());
+        List<String> paths =
+                limit.isExceededBy(pathsBytes) || !admission.hasRoomForPaths(pathsBytes) ? null : new ArrayList<>();
+        pending.closeSession(call.sessionId(), call.zxid(), paths == null ? path -> {} : paths::add);
         changeSession(new SessionChange(call.zxid(), call.sessionId(), false));
         return new CloseSessionTxn(paths);
     }

@@ -94,6 +94,11 @@ final class WriteAdmission {
         return ErrorCode.OPERATION_TIMEOUT;
     }
 
+    /** Whether a closeSession may list paths of this size. It cannot be rejected, but it is also valid without them (see {@link TxnLimit}). */
+    boolean hasRoomForPaths(long pathsBytes) {
+        return pathsBytes <= TXN_BYTES || heapBytes + heapBytesOf(pathsBytes, 0) + pathsBytes <= limitBytes();
+    }
+
     /** The most znodes that the recursive removals of the next transaction have memory for. Each is first listed and then deleted. */
     long maxRemovals() {
         return Math.max(QUIET_BYTES, limitBytes() - heapBytes) / (CHANGE_BYTES * 3 / 2);

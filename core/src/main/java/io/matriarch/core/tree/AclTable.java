@@ -2,7 +2,9 @@ package io.matriarch.core.tree;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
+import io.matriarch.wire.PackedAcl;
 import io.matriarch.wire.disk.NodeRecord;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,8 +54,8 @@ final class AclTable {
         }
         Entry entry = byList.get(list);
         if (entry == null) {
-            entry = new Entry(++lastId, list);
-            byList.put(list, entry);
+            entry = new Entry(++lastId, PackedAcl.of(list));
+            byList.put(entry.list, entry);
             byId.put(entry.id, entry);
             heapBytes += HeapEstimate.ofAcl(list);
             restrictions.add(list);
@@ -70,9 +72,10 @@ final class AclTable {
         return entry;
     }
 
-    void release(Entry entry) {
+    /** Decrements the reference count, and returns whether that removed the ACL from the table. */
+    boolean release(Entry entry) {
         if (entry == OPEN) {
-            return;
+            return false;
         }
         entry.uses--;
         if (entry.isUnresolved()) {
@@ -82,7 +85,9 @@ final class AclTable {
             byId.remove(entry.id);
             heapBytes -= HeapEstimate.ofAcl(entry.list);
             restrictions.remove(entry.list);
+            return true;
         }
+        return false;
     }
 
     /** The number of znodes with this ACL; Long.MAX_VALUE for the open ACL, which always exists. */
@@ -103,12 +108,13 @@ final class AclTable {
         return unresolved;
     }
 
-    /** Returns a copy of the ACLs, ordered by id. */
-    Map<Long, List<Acl>> lists() {
-        Map<Long, List<Acl>> lists = new LinkedHashMap<>();
-        for (Entry entry : byId.values()) {
-            lists.put(entry.id, entry.list);
-        }
-        return lists;
+    /** The highest id so far. */
+    long lastId() {
+        return lastId;
+    }
+
+    /** Returns a copy of the entries, ordered by id. */
+    ArrayDeque<Entry> entries() {
+        return new ArrayDeque<>(byId.values());
     }
 }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -347,30 +348,24 @@ public final class DataTree {
     }
 
     /** Returns the containers that once had children and are now empty. The leader may propose their deletion (CLIENT-9.5). */
-    public List<String> emptyContainers() {
+    public Stream<String> emptyContainers() {
         return containers.nodes().stream()
                 .filter(node -> node.childCount() == 0 && node.createdChildren() > 0)
-                .map(Znode::path)
-                .toList();
+                .map(Znode::path);
     }
 
     /** Returns the containers that never had children and were last modified before {@code wallMillis}. */
-    public List<String> unusedContainers(long wallMillis) {
+    public Stream<String> unusedContainers(long wallMillis) {
         return containers.nodes().stream()
                 .filter(node -> node.createdChildren() == 0 && node.mtime() < wallMillis)
-                .map(Znode::path)
-                .toList();
+                .map(Znode::path);
     }
 
     /** Returns the childless TTL znodes that have expired at {@code wallMillis} (CLIENT-9.5). */
-    public List<String> expiredTtlNodes(long wallMillis) {
-        List<String> expired = new ArrayList<>();
-        for (Znode node : ttlNodes.nodes()) {
-            if (node.childCount() == 0 && wallMillis - node.mtime() > NodeOwner.ttlMillis(node.owner())) {
-                expired.add(node.path());
-            }
-        }
-        return expired;
+    public Stream<String> expiredTtlNodes(long wallMillis) {
+        return ttlNodes.nodes().stream()
+                .filter(node -> node.childCount() == 0 && wallMillis - node.mtime() > NodeOwner.ttlMillis(node.owner()))
+                .map(Znode::path);
     }
 
     /**
@@ -486,7 +481,15 @@ public final class DataTree {
     void putAcl(Znode node, List<Acl> acl) {
         AclTable.Entry before = node.aclEntry();
         node.putAcl(acls.use(acl));
-        acls.release(before);
+        releaseAcl(before);
+    }
+
+    private void releaseAcl(AclTable.Entry entry) {
+        if (acls.release(entry)) {
+            for (int i = 0; i < views.size(); i++) {
+                views.get(i).aclRemoved(entry);
+            }
+        }
     }
 
     /** Adds a fully initialized znode to the tree. The caller updates the parent's cversion and pzxid. */
@@ -528,7 +531,7 @@ public final class DataTree {
         dataBytes -= path.length() + node.dataLength();
         size.countPath(node, path, -1);
         index.remove(node, path);
-        acls.release(node.aclEntry());
+        releaseAcl(node.aclEntry());
         saveInViews(node.parent);
         releaseListener.accept(node.content);
         listingSizes.removing(node.parent, node);

@@ -86,7 +86,7 @@ final class Ephemerals {
         Object known = bySession.get(sessionId);
         if (known instanceof Several several) {
             return several.objectBytes
-                    + 2 * several.pathsBytes
+                    + several.parentPathsBytes
                     + several.set.nodes().size() * HeapEstimate.ofPath("", true);
         }
         return known instanceof Znode one ? HeapEstimate.ofZnode(one.path(), one) : 0;
@@ -111,17 +111,20 @@ final class Ephemerals {
         final ZnodeSet set = new ZnodeSet();
         long objectBytes;
         long pathsBytes;
+        long parentPathsBytes;
 
         void add(Znode node) {
             set.add(node);
             objectBytes += HeapEstimate.ofObjects(node);
             pathsBytes += pathBytes(node);
+            parentPathsBytes += pathBytes(node.parent) - Integer.BYTES;
         }
 
         void remove(Znode node) {
             set.remove(node);
             objectBytes -= HeapEstimate.ofObjects(node);
             pathsBytes -= pathBytes(node);
+            parentPathsBytes -= pathBytes(node.parent) - Integer.BYTES;
         }
     }
 }

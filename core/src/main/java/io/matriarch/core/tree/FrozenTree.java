@@ -1,11 +1,14 @@
 package io.matriarch.core.tree;
 
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,9 @@ public final class FrozenTree implements AutoCloseable {
 
     private final StringBuilder path = new StringBuilder();
 
-    private SnapshotPiece.@Nullable Tables tables;
+    private final ArrayDeque<AclTable.Entry> acls;
+
+    private @Nullable Map<Long, Integer> sessions;
     private @Nullable Znode cursor;
     private long readBytes;
     private boolean isStarted;
@@ -37,13 +42,14 @@ public final class FrozenTree implements AutoCloseable {
     FrozenTree(DataTree tree, Znode root) {
         this.tree = tree;
         this.treeBytesBefore = tree.heapBytes();
-        this.totalBytes = tree.approximateDataBytes() + (long) RECORD_BYTES * tree.nodeCount();
+        this.totalBytes = tree.acls.heapBytes() + tree.approximateDataBytes() + (long) RECORD_BYTES * tree.nodeCount();
         this.view = tree.view();
         this.root = root;
         this.zxid = tree.lastApplied();
 
         this.digest = tree.digest();
-        this.tables = new SnapshotPiece.Tables(new LinkedHashMap<>(tree.sessions), tree.acls.lists());
+        this.sessions = new LinkedHashMap<>(tree.sessions);
+        this.acls = tree.acls.entries();
     }
 
     /** Returns the zxid of the last transaction in this view. */
@@ -61,15 +67,19 @@ public final class FrozenTree implements AutoCloseable {
         return Math.min(1, (double) readBytes / totalBytes);
     }
 
-    /** Returns the next piece: the tables, then batches of about {@code maxBytes} with at least one znode, then the end, then null. */
+    /** Returns the next piece: the tables, then batches of about {@code maxBytes} of ACLs and of znodes, then the end, then null. */
     public @Nullable SnapshotPiece next(int maxBytes) {
         if (isClosed) {
             throw new IllegalStateException("the view at " + zxid + " is closed");
         }
-        SnapshotPiece first = tables;
+        Map<Long, Integer> first = sessions;
         if (first != null) {
-            tables = null;
-            return first;
+            sessions = null;
+            int aclCount = acls.size();
+            return new SnapshotPiece.Tables(first, nextAcls(maxBytes), aclCount);
+        }
+        if (!acls.isEmpty()) {
+            return new SnapshotPiece.MoreAcls(nextAcls(maxBytes));
         }
         List<NodeRecord> nodes = new ArrayList<>();
         int bytes = 0;
@@ -91,6 +101,17 @@ public final class FrozenTree implements AutoCloseable {
         return new SnapshotPiece.End(zxid, digest);
     }
 
+    private Map<Long, List<Acl>> nextAcls(int maxBytes) {
+        Map<Long, List<Acl>> batch = new LinkedHashMap<>();
+        for (long bytes = 0; bytes < maxBytes && !acls.isEmpty(); ) {
+            AclTable.Entry entry = acls.remove();
+            batch.put(entry.id, entry.list);
+            bytes += Long.BYTES + Acl.sizeOf(entry.list);
+            readBytes += HeapEstimate.ofAcl(entry.list);
+        }
+        return batch;
+    }
+
     /** Releases the state that was retained for this view. */
     @Override
     public void close() {
@@ -98,6 +119,7 @@ public final class FrozenTree implements AutoCloseable {
             return;
         }
         isClosed = true;
+        acls.clear();
         view.close();
     }
 

@@ -2,7 +2,10 @@ package io.matriarch.core.tree;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.PackedAcl;
 import io.matriarch.wire.disk.NodeRecord;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,6 @@ public final class HeapEstimate {
 
     private static final int ACL_BYTES = 272;
     private static final int ACL_ENTRY_BYTES = 56;
-
-    /** A snapshot holds all ACLs in one piece, which is encoded into a growing buffer and copied to a socket. */
-    private static final int ACL_COPIES = 5;
 
     private static final int STRING_BYTES = 24;
     private static final int ARRAY_HEADER_BYTES = 16;
@@ -104,21 +104,36 @@ public final class HeapEstimate {
     }
 
     /**
-     * The constant part of a znode's size. All owned znodes may be deleted at once, which cannot be rejected. They therefore pay in advance
-     * for their path in the transaction and in its encoding. Their watch events take the place of the znodes themselves.
+     * The constant part of a znode's size. All owned znodes may be deleted at once, which cannot be rejected. Their watch events take the
+     * place of the znodes themselves, except for the path of the parent, for which they pay in advance.
      */
     static long ofPath(String path, boolean isOwned) {
-        return (isOwned ? OWNED_BYTES + ofString(path) + ZnodeContent.encodedBytes(path, 0) : 0)
+        return (isOwned ? OWNED_BYTES + parentPathBytes(path) : 0)
                 + (path.startsWith(DataTree.QUOTA) ? QUOTA_BYTES + ofString(path) : 0);
+    }
+
+    private static long parentPathBytes(String path) {
+        return ZnodeContent.encodedBytes(path, 0) - ZnodeContent.encodedBytes(path, Math.max(0, path.lastIndexOf('/')));
     }
 
     /** One distinct ACL, which any number of znodes share. */
     public static long ofAcl(List<Acl> acl) {
-        long bytes = ACL_BYTES + ACL_COPIES * Acl.sizeOf(acl);
+        if (PackedAcl.isWorthPacking(acl)) {
+            return ACL_BYTES + ofArray(Acl.sizeOf(acl)) + ofArray((long) Integer.BYTES * acl.size());
+        }
+        long bytes = ACL_BYTES;
         for (Acl entry : acl) {
-            bytes += ACL_ENTRY_BYTES
-                    + ofString(entry.id().scheme())
-                    + ofString(entry.id().id());
+            Id id = entry.id();
+            bytes += ACL_ENTRY_BYTES + (id.hasSharedScheme() ? 0 : ofString(id.scheme())) + ofString(id.id());
+        }
+        return bytes;
+    }
+
+    /** The ACLs in a piece of a snapshot. */
+    public static long ofAcls(SnapshotPiece.WithAcls piece) {
+        long bytes = 0;
+        for (List<Acl> acl : piece.acls().values()) {
+            bytes += ofAcl(acl);
         }
         return bytes;
     }

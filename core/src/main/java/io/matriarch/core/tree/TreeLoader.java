@@ -18,6 +18,7 @@ final class TreeLoader {
     private boolean hasRoot;
     private SnapshotPiece.@Nullable End end;
     private long newest;
+    private long aclBytes;
 
     private final LoadedZnodes loaded = new LoadedZnodes();
     private Cursor place = new Cursor();
@@ -63,6 +64,8 @@ final class TreeLoader {
         }
         if (piece instanceof SnapshotPiece.Tables tables) {
             takeTables(tables);
+        } else if (piece instanceof SnapshotPiece.MoreAcls more) {
+            takeAcls(more);
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             Cursor at = new Cursor(place);
             place = at;
@@ -74,8 +77,9 @@ final class TreeLoader {
         }
     }
 
+    /** Includes the ACLs whose znodes have not arrived yet. */
     long heapBytes() {
-        return tree.heapBytes();
+        return tree.heapBytes() + Math.max(0, aclBytes - tree.acls.heapBytes());
     }
 
     DataTree finish(Zxid label) {
@@ -93,7 +97,12 @@ final class TreeLoader {
         }
         hasTables = true;
         tree.sessions.putAll(tables.sessions());
-        acls.putAll(tables.acls());
+        takeAcls(tables);
+    }
+
+    private void takeAcls(SnapshotPiece.WithAcls piece) {
+        acls.putAll(piece.acls());
+        aclBytes += HeapEstimate.ofAcls(piece);
     }
 
     private void index() {

@@ -39,6 +39,8 @@ public final class TreeView implements AutoCloseable {
     /** No znode of the view has a greater czxid. */
     private final long newest;
 
+    private final long lastAclId;
+
     private final IdentityHashMap<Znode, ZnodeState> saved = new IdentityHashMap<>();
     private final List<Znode> deleted = new ArrayList<>();
     private long retainedBytes;
@@ -46,6 +48,7 @@ public final class TreeView implements AutoCloseable {
     TreeView(DataTree tree) {
         this.tree = tree;
         this.newest = tree.newest().value();
+        this.lastAclId = tree.acls.lastId();
     }
 
     /**
@@ -85,6 +88,11 @@ public final class TreeView implements AutoCloseable {
             remember(node, new ZnodeState(node));
             retainedBytes += HeapEstimate.ofArray(node.content.length);
         }
+    }
+
+    /** Called after an ACL has lost its last znode. */
+    void aclRemoved(AclTable.Entry acl) {
+        retainedBytes += acl.id <= lastAclId ? HeapEstimate.ofAcl(acl.list) : 0;
     }
 
     /** Called after {@code node} is created. */

@@ -62,6 +62,55 @@ class WriteAdmissionTest {
     }
 
     @Test
+    void ephemeralsWithLongNamesFillHalfOfTheLimitWithTheirPaths() {
+        String name = "/data/" + "x".repeat(560);
+
+        long count = fill(producer, i -> create(name + i, 0, EPHEMERAL));
+
+        assertThat(count * name.length()).isGreaterThan(limits.treeLimitBytes() / 2);
+    }
+
+    @Test
+    void distinctAclsFillMostOfTheLimitWithTheirEntries() {
+        IntFunction<List<Acl>> acl = i -> IntStream.range(0, 60)
+                .mapToObj(n -> new Acl(1, new Id("digest", i + ":" + n + "x".repeat(40))))
+                .toList();
+
+        long count = fill(
+                producer,
+                i -> new Request.Create(
+                        OpCode.CREATE, "/data/" + i, Bytes.EMPTY, acl.apply(i), 0, Request.Create.NO_TTL));
+
+        assertThat(count * Acl.sizeOf(acl.apply(0))).isGreaterThan(limits.treeLimitBytes() * 3 / 4);
+    }
+
+    @Test
+    void sessionsThatCloseTogetherListOnlyThePathsThatFit() {
+        String parent = "/" + "p".repeat(1000);
+        write(producer, create(parent, 0, 0));
+        List<Long> owners = new ArrayList<>();
+        for (int n = 0; n < 100; n++) {
+            long session = session();
+            owners.add(session);
+            for (int i = 0; i < 30; i++) {
+                assertThat(write(session, create(parent + "/" + n + "-" + i, 0, EPHEMERAL)))
+                        .isZero();
+            }
+        }
+
+        owners.forEach(session -> propose(session, new Request.CloseSession()));
+
+        assertThat(uncommitted.getFirst().body().sizeBytes()).isGreaterThan(30_000);
+        assertThat(uncommitted.stream().mapToLong(txn -> txn.body().sizeBytes()).sum())
+                .isLessThan(2_500_000);
+        assertThat(propose(producer, new Request.Delete(parent, -1))).isZero();
+        long digest = uncommitted.getLast().digest().value();
+        commit(uncommitted.size());
+        assertThat(tree.find(parent)).isNull();
+        assertThat(tree.digest()).isEqualTo(digest);
+    }
+
+    @Test
     void locksWorkOnATreeThatWasLoadedAboveTheLimit() {
         fillTree();
         limits = new MemoryLimits(MemoryBudget.of(8 << 20, 20), tree::heapBytes);

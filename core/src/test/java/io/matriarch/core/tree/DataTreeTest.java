@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Clauses of CLIENT-9 and DISK-7 to DISK-9. */
@@ -252,11 +253,44 @@ class DataTreeTest {
     }
 
     @Test
+    void aLargeAclTableIsSentAndCountedInPieces() {
+        for (int i = 1; i <= 100; i++) {
+            Txns.applyAll(tree, Txns.create(i, "/n" + i, i, largeAcl(i)));
+        }
+        List<SnapshotPiece> pieces = Snapshots.pieces(tree.freeze(), 1000);
+        DataTree.Loader loader = new DataTree.Loader();
+
+        pieces.subList(0, 50).forEach(loader::accept);
+
+        assertThat(loader.heapBytes()).isBetween(tree.heapBytes() / 3, tree.heapBytes() * 2 / 3);
+        assertThat(Snapshots.of(Snapshots.load(pieces, new Zxid(100)))).isEqualTo(Snapshots.of(tree));
+        assertThat(Snapshots.content(pieces).acls()).containsEntry("/n100", largeAcl(100));
+    }
+
+    @Test
+    void aViewCountsTheAclsThatOnlyItRetains() {
+        Txns.applyAll(tree, Txns.create(1, "/a", 1, largeAcl(1)));
+        FrozenTree view = tree.freeze();
+        for (int i = 2; i < 10; i++) {
+            Txns.applyAll(tree, Txns.setAcl(i, "/a", largeAcl(i), i - 1));
+        }
+
+        long aclBytes = HeapEstimate.ofAcl(largeAcl(1));
+        assertThat(view.retainedBytes()).isBetween(aclBytes, aclBytes * 3 / 2);
+    }
+
+    private static List<Acl> largeAcl(int number) {
+        return IntStream.range(0, 100)
+                .mapToObj(i -> new Acl(1, new Id("ip", "10.0." + number + "." + i)))
+                .toList();
+    }
+
+    @Test
     void a5ListsThatNobodyNamesLeaveTheTable() {
         Txns.applyAll(tree, Txns.create(1, "/a", 1, PRIVATE), Txns.create(2, "/b", 2, PRIVATE));
-        assertThat(tree.acls.lists()).hasSize(2).containsValue(PRIVATE);
+        assertThat(tree.acls.entries()).hasSize(2).anyMatch(entry -> entry.list.equals(PRIVATE));
         Txns.applyAll(tree, Txns.setAcl(3, "/a", Acl.OPEN, 1), Txns.delete(4, "/b"));
-        assertThat(tree.acls.lists().values()).containsExactly(Acl.READ);
+        assertThat(tree.acls.entries()).singleElement().matches(entry -> entry.list.equals(Acl.READ));
     }
 
     // --- loading -------------------------------------------------------------------------------------------------

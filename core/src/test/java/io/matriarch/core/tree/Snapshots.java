@@ -52,15 +52,21 @@ final class Snapshots {
         SnapshotPiece.End end = (SnapshotPiece.End) pieces.get(pieces.size() - 1);
         Map<String, NodeRecord> nodes = new TreeMap<>();
         Map<String, List<Acl>> acls = new TreeMap<>();
-        for (SnapshotPiece piece : pieces.subList(1, pieces.size() - 1)) {
+        Map<Long, List<Acl>> table = new HashMap<>();
+        for (SnapshotPiece piece : pieces.subList(0, pieces.size() - 1)) {
+            if (piece instanceof SnapshotPiece.WithAcls part) {
+                table.putAll(part.acls());
+                continue;
+            }
+            if (table.size() != tables.aclCount()) {
+                throw new AssertionError(table.size() + " ACLs precede the znodes, not " + tables.aclCount());
+            }
             for (NodeRecord node : ((SnapshotPiece.Nodes) piece).nodes()) {
                 String path = node.path();
                 if (!path.isEmpty() && !nodes.containsKey(path.substring(0, path.lastIndexOf('/')))) {
                     throw new AssertionError(path + " comes before its parent");
                 }
-                List<Acl> acl = node.aclId() == NodeRecord.OPEN_ACL_ID
-                        ? Acl.OPEN
-                        : tables.acls().get(node.aclId());
+                List<Acl> acl = node.aclId() == NodeRecord.OPEN_ACL_ID ? Acl.OPEN : table.get(node.aclId());
                 if (acl == null || nodes.put(path, withoutAclId(node)) != null) {
                     throw new AssertionError(path + " is there twice or without an access list");
                 }

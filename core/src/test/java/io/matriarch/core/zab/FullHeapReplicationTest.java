@@ -23,8 +23,10 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /** ZAB-R34 to ZAB-R36: replication without room for a second tree. */
@@ -165,9 +167,17 @@ class FullHeapReplicationTest {
     }
 
     private static final class OneZnode implements StoredZnodes {
+        private final Queue<SnapshotPiece.MoreAcls> acls =
+                new ArrayDeque<>(List.of(new SnapshotPiece.MoreAcls(Map.of(FIRST_ACL_ID, Acl.READ))));
+
         @Override
-        public Map<Long, List<Acl>> acls() {
-            return Map.of(FIRST_ACL_ID, Acl.READ);
+        public int aclCount() {
+            return 1;
+        }
+
+        @Override
+        public SnapshotPiece.MoreAcls takeAcls() {
+            return acls.poll();
         }
 
         @Override

@@ -22,12 +22,14 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +48,9 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     private final Path file;
     private final FileChannel channel;
     private final List<Extent> extents = new ArrayList<>();
-    private final Map<Long, List<Acl>> acls = new LinkedHashMap<>();
+    private final Queue<SnapshotPiece.MoreAcls> acls = new ArrayDeque<>();
     private final Map<Long, Long> aclIds = new HashMap<>(Map.of(NodeRecord.OPEN_ACL_ID, NodeRecord.OPEN_ACL_ID));
+    private int aclCount;
     private final Set<String> reservedPaths = new HashSet<>();
     /** The last path that was kept. All its ancestors exist. */
     private String lastPath = "";
@@ -65,12 +68,14 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
 
     /** Stores the znodes of {@code piece}, and returns the part that the caller must load. */
     SnapshotPiece take(SnapshotPiece piece) {
-        if (piece instanceof SnapshotPiece.Tables tables) {
-            tables.acls().forEach((id, acl) -> {
-                long newId = FIRST_ACL_ID + acls.size();
+        if (piece instanceof SnapshotPiece.WithAcls part) {
+            Map<Long, List<Acl>> renumbered = new LinkedHashMap<>();
+            part.acls().forEach((id, acl) -> {
+                long newId = FIRST_ACL_ID + aclCount++;
                 aclIds.putIfAbsent(id, newId);
-                acls.put(newId, acl);
+                renumbered.put(newId, acl);
             });
+            acls.add(new SnapshotPiece.MoreAcls(renumbered));
         }
         if (!(piece instanceof SnapshotPiece.Nodes nodes)) {
             return piece;
@@ -165,8 +170,13 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     }
 
     @Override
-    public Map<Long, List<Acl>> acls() {
-        return acls;
+    public int aclCount() {
+        return aclCount;
+    }
+
+    @Override
+    public SnapshotPiece.@Nullable MoreAcls takeAcls() {
+        return acls.poll();
     }
 
     @Override

@@ -23,8 +23,14 @@ final class UploadedSnapshot {
     private static final int GZIP_START = 0x1f;
     private static final int SNAPPY_START = 0x82;
 
+    /** ACLs cannot stay on disk. They may take this multiple of the room, which is three quarters of all buffers. */
+    private static final int ACL_ROOM_FACTOR = 4;
+
+    private static final long MIN_ACL_BYTES = 1 << 20;
+
     private final DataTree.Loader loader = new DataTree.Loader();
     private final long heapLimitBytes;
+    private final long aclLimitBytes;
     private final @Nullable SpooledZnodes rest;
     private long heapBytes;
     /** The trailer is optional, and without it only the znodes show which zxids clients may have seen. */
@@ -35,8 +41,12 @@ final class UploadedSnapshot {
         private static final long serialVersionUID = 1;
 
         TooLargeException(long limitBytes) {
-            super("The snapshot needs more than the " + (limitBytes >> 20)
+            this("The snapshot needs more than the " + (limitBytes >> 20)
                     + " MB of heap that are available for the tree. Raise -Xmx on every server.");
+        }
+
+        TooLargeException(String message) {
+            super(message);
         }
     }
 
@@ -49,7 +59,8 @@ final class UploadedSnapshot {
         }
     }
 
-    private UploadedSnapshot(long heapLimitBytes, @Nullable SpooledZnodes rest) {
+    private UploadedSnapshot(long heapLimitBytes, long aclLimitBytes, @Nullable SpooledZnodes rest) {
+        this.aclLimitBytes = aclLimitBytes;
         this.rest = rest;
         this.heapLimitBytes = heapLimitBytes;
     }
@@ -67,18 +78,19 @@ final class UploadedSnapshot {
             // The name of a snapshot determines its compression.
             Path named = upload.resolveSibling(upload.getFileName() + suffixOf(upload));
             file = Files.move(upload, named, StandardCopyOption.REPLACE_EXISTING);
-            return new Backup(new UploadedSnapshot(Math.min(roomBytes, heapLimitBytes), null).read(file), null);
+            return new Backup(
+                    new UploadedSnapshot(Math.min(roomBytes, heapLimitBytes), roomBytes, null).read(file), null);
         } catch (TooLargeException noRoom) {
-            return spool(file, heapLimitBytes);
+            return spool(file, heapLimitBytes, Math.max(MIN_ACL_BYTES, ACL_ROOM_FACTOR * roomBytes));
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
-    private static Backup spool(Path file, long heapLimitBytes) throws IOException {
+    private static Backup spool(Path file, long heapLimitBytes, long aclLimitBytes) throws IOException {
         SpooledZnodes rest = new SpooledZnodes(file.resolveSibling("incoming.znodes.tmp"));
         try {
-            DataTree reserved = new UploadedSnapshot(heapLimitBytes, rest).read(file);
+            DataTree reserved = new UploadedSnapshot(heapLimitBytes, aclLimitBytes, rest).read(file);
             rest.requireDistinctPaths();
             return new Backup(reserved, rest);
         } catch (IOException | RuntimeException e) {
@@ -104,8 +116,12 @@ final class UploadedSnapshot {
     }
 
     private void accept(SnapshotPiece piece) {
-        if (piece instanceof SnapshotPiece.Tables tables) {
-            tables.acls().values().forEach(acl -> heapBytes += HeapEstimate.ofAcl(acl));
+        if (piece instanceof SnapshotPiece.WithAcls part) {
+            heapBytes += HeapEstimate.ofAcls(part);
+            if (heapBytes > aclLimitBytes && heapBytes <= heapLimitBytes) {
+                throw new TooLargeException("The ACLs of the snapshot need more than the " + (aclLimitBytes >> 20)
+                        + " MB of heap that the current tree leaves. Delete znodes first, or restore with --data-dir.");
+            }
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             for (NodeRecord node : nodes.nodes()) {
                 heapBytes += HeapEstimate.ofZnode(node);

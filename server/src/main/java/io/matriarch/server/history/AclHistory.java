@@ -93,15 +93,15 @@ final class AclHistory {
     private static final class Loaded {
         private final Set<String> paths;
         private final Map<String, List<Acl>> lists = new HashMap<>();
-        private Map<Long, List<Acl>> table = Map.of();
+        private final Map<Long, List<Acl>> table = new HashMap<>();
 
         Loaded(Set<String> paths) {
             this.paths = paths;
         }
 
         void take(SnapshotPiece piece) {
-            if (piece instanceof SnapshotPiece.Tables tables) {
-                table = tables.acls();
+            if (piece instanceof SnapshotPiece.WithAcls part) {
+                table.putAll(part.acls());
             } else if (piece instanceof SnapshotPiece.Nodes nodes) {
                 for (NodeRecord node : nodes.nodes()) {
                     String path = node.path().isEmpty() ? "/" : node.path();

@@ -8,7 +8,9 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.storage.StorageOptions;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
@@ -16,6 +18,7 @@ import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,13 +35,17 @@ class UploadedSnapshotTest {
 
     /** A snapshot without a digest trailer, with one znode. */
     private Path upload(long aclId) throws IOException {
+        return upload(aclId, Map.of());
+    }
+
+    private Path upload(long aclId, Map<Long, List<Acl>> acls) throws IOException {
         NodeRecord root = new NodeRecord("", Bytes.EMPTY, NodeRecord.OPEN_ACL_ID, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         Bytes data = Bytes.wrap(new byte[DATA_BYTES]);
         NodeRecord node = new NodeRecord("/a", data, aclId, CREATED.value(), MODIFIED.value(), 0, 0, 1, 0, 0, 0, 0);
         StorageLane lane =
                 StorageLane.open(new RealFileSystem(), StorageOptions.in(dir.toString()), new DatabaseLoader());
         for (SnapshotPiece piece : List.of(
-                new SnapshotPiece.Tables(Map.of(), Map.of()),
+                new SnapshotPiece.Tables(Map.of(), acls),
                 new SnapshotPiece.Nodes(List.of(root, node)),
                 SnapshotPiece.End.BARE)) {
             lane.writeSnapshot(new Effect.WriteSnapshot(1, CREATED, piece));
@@ -85,6 +92,29 @@ class UploadedSnapshotTest {
                 .containsExactly("/a");
         backup.close();
         assertThat(rest.read(0)).isNull();
+    }
+
+    @Test
+    void aclsOfATreeOnDiskMustFitIntoTheBuffers() throws IOException {
+        Map<Long, List<Acl>> acls = new LinkedHashMap<>();
+        for (long id = 1; id <= 30; id++) {
+            acls.put(id, List.of(new Acl(1, new Id("digest", id + "x".repeat(100_000)))));
+        }
+        Path file = upload(30, acls);
+        Path copy = Files.copy(file, dir.resolve("copy.tmp"));
+
+        assertThatThrownBy(() -> UploadedSnapshot.load(copy, 500_000, 10_000_000))
+                .isInstanceOf(UploadedSnapshot.TooLargeException.class)
+                .hasMessageContaining("--data-dir");
+        try (SpooledZnodes rest =
+                UploadedSnapshot.load(file, 1_000_000, 10_000_000).rest()) {
+            Map<Long, List<Acl>> taken = new LinkedHashMap<>();
+            for (var piece = rest.takeAcls(); piece != null; piece = rest.takeAcls()) {
+                taken.putAll(piece.acls());
+            }
+            assertThat(taken).hasSize(rest.aclCount());
+            assertThat(taken.get(rest.read(0).nodes().get(0).aclId())).isEqualTo(acls.get(30L));
+        }
     }
 
     @Test

@@ -284,7 +284,7 @@ public final class World {
     private boolean hasOverdueZnodes(SimHost leader) {
         long wallMillis = leader.clock().at(heap.nowNanos()).wallMillis();
         return plan.znodes().grantsTtl()
-                && !leader.server().tree().expiredTtlNodes(wallMillis).isEmpty();
+                && !leader.server().tree().expiredTtlNodes(wallMillis).findAny().isEmpty();
     }
 
     String describe() {

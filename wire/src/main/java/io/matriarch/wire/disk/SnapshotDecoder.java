@@ -4,6 +4,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.PackedAcl;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,14 +42,19 @@ public final class SnapshotDecoder {
     /** The maximum number of znodes in one piece. */
     static final int MAX_BATCH = 256;
 
+    /** The encoded size at which a piece of the ACL table ends. */
+    static final int ACL_BATCH_BYTES = 64 << 10;
+
     private static final int SESSION_BYTES = 12;
     private static final int ACL_ENTRY_PREFIX_BYTES = 12;
 
     private final Source source;
     private final int lengthLimit;
     private final Map<Long, Integer> sessions = new LinkedHashMap<>();
-    private final Map<Long, List<Acl>> acls = new LinkedHashMap<>();
 
+    private Map<Long, List<Acl>> acls = new LinkedHashMap<>();
+    private int aclBytes;
+    private boolean areTablesReturned;
     private Phase phase = Phase.SESSION_COUNT;
     private byte[] buffer = new byte[0];
     private int start;
@@ -115,7 +121,16 @@ public final class SnapshotDecoder {
         if (phase == Phase.ACLS) {
             readAcls(in);
         }
-        return phase == Phase.NODES ? new SnapshotPiece.Tables(sessions, acls) : null;
+        if (phase != Phase.NODES && aclBytes < ACL_BATCH_BYTES) {
+            return null;
+        }
+        SnapshotPiece piece = areTablesReturned
+                ? new SnapshotPiece.MoreAcls(acls)
+                : new SnapshotPiece.Tables(sessions, acls, acls.size() + left);
+        areTablesReturned = true;
+        acls = new LinkedHashMap<>();
+        aclBytes = 0;
+        return piece;
     }
 
     private boolean readCount(JuteReader in) {
@@ -146,7 +161,7 @@ public final class SnapshotDecoder {
     private void readAcls(JuteReader in) {
         while (left > 0) {
             int at = in.position();
-            if (!skipAclEntry(in)) {
+            if (aclBytes >= ACL_BATCH_BYTES || !skipAclEntry(in)) {
                 return;
             }
             int size = in.position() - at;
@@ -156,7 +171,8 @@ public final class SnapshotDecoder {
             if (acl == null) {
                 throw new MalformedException("null ACL " + id + " in a snapshot");
             }
-            acls.put(id, acl);
+            acls.put(id, PackedAcl.of(acl));
+            aclBytes += size;
             consume(size);
             left--;
         }

@@ -22,6 +22,8 @@ public final class SnapshotEncoder {
     public static void encode(SnapshotPiece piece, JuteWriter out) {
         if (piece instanceof SnapshotPiece.Tables tables) {
             encodeTables(tables, out);
+        } else if (piece instanceof SnapshotPiece.MoreAcls more) {
+            encodeAcls(more.acls(), out);
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             encodeNodes(nodes.nodes(), out);
         } else {
@@ -50,8 +52,12 @@ public final class SnapshotEncoder {
             out.writeLong(session.getKey());
             out.writeInt(session.getValue());
         }
-        out.writeInt(tables.acls().size());
-        for (Map.Entry<Long, List<Acl>> acl : tables.acls().entrySet()) {
+        out.writeInt(tables.aclCount());
+        encodeAcls(tables.acls(), out);
+    }
+
+    private static void encodeAcls(Map<Long, List<Acl>> acls, JuteWriter out) {
+        for (Map.Entry<Long, List<Acl>> acl : acls.entrySet()) {
             out.writeLong(acl.getKey());
             Acl.encodeList(out, acl.getValue());
         }

@@ -7,6 +7,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Samples;
@@ -165,6 +166,34 @@ class SnapshotTest {
         }
         decoder.feed(out.toBytes());
         assertThatThrownBy(decoder::next).hasMessageContaining("1000 bytes");
+    }
+
+    @Test
+    void aLargeAclTableIsDecodedInPiecesThatEncodeToTheSameStream() {
+        Map<Long, List<Acl>> acls = new LinkedHashMap<>();
+        for (long id = 1; id <= 200; id++) {
+            List<Acl> acl = new ArrayList<>();
+            for (int i = 0; i < id; i++) {
+                acl.add(new Acl(i, new Id(i % 2 == 0 ? "digest" : "\u4e2d", i == 3 ? null : id + ":" + i)));
+            }
+            acls.put(id, acl);
+        }
+        NodeRecord root = new NodeRecord("", null, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        Bytes stream = encode(Source.WIRE, List.of(new Tables(Map.of(), acls), new Nodes(List.of(root)), End.BARE));
+
+        for (int step : new int[] {999, stream.length()}) {
+            List<SnapshotPiece> pieces = decode(Source.WIRE, stream, step);
+
+            Map<Long, List<Acl>> decoded = new LinkedHashMap<>();
+            for (SnapshotPiece piece : pieces.subList(0, pieces.size() - 2)) {
+                assertThat(encode(Source.FILE, List.of(piece)).length())
+                        .isLessThan(2 * SnapshotDecoder.ACL_BATCH_BYTES);
+                decoded.putAll(((SnapshotPiece.WithAcls) piece).acls());
+            }
+            assertThat(decoded).isEqualTo(acls).hasSameHashCodeAs(acls);
+            assertThat(Acl.sizeOf(decoded.get(200L))).isEqualTo(Acl.sizeOf(acls.get(200L)));
+            assertThat(encode(Source.WIRE, pieces)).isEqualTo(stream);
+        }
     }
 
     @Test

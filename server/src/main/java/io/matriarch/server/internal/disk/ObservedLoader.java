@@ -55,10 +55,8 @@ public final class ObservedLoader implements RecoverySink {
             for (NodeRecord node : nodes.nodes()) {
                 heapBytes += HeapEstimate.ofZnode(node);
             }
-        } else if (piece instanceof SnapshotPiece.Tables tables) {
-            heapBytes += tables.acls().values().stream()
-                    .mapToLong(HeapEstimate::ofAcl)
-                    .sum();
+        } else if (piece instanceof SnapshotPiece.WithAcls part) {
+            heapBytes += HeapEstimate.ofAcls(part);
         }
         observer.loading(records, heapBytes);
         loader.snapshotPiece(piece);

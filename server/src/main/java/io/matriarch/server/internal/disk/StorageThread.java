@@ -350,6 +350,9 @@ public final class StorageThread {
             }
             return bytes;
         }
+        if (effect instanceof Effect.WriteSnapshot write && write.piece() instanceof SnapshotPiece.WithAcls part) {
+            return HeapEstimate.ofAcls(part);
+        }
         return 0;
     }
 }

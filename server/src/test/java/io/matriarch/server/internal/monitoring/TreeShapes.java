@@ -7,6 +7,8 @@ import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
+import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.CreateContainerTxn;
@@ -19,6 +21,7 @@ import io.matriarch.wire.txn.TxnBody;
 import io.matriarch.wire.txn.TxnHeader;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Builds trees of many shapes in a JVM of its own, and prints the measured size of each in percent of the counted size. */
 final class TreeShapes {
@@ -61,12 +64,12 @@ final class TreeShapes {
             }
             create("/n" + i, 10_000);
         });
-        // These sizes include memory for deleting the znodes, for snapshots of ACLs, and for the leader's tracking of
-        // sessions.
-        measure("ephemerals", 60, i -> ephemeral(1, "/n" + i));
+        // These sizes include memory for deleting the znodes, and for the leader's tracking of sessions.
+        measure("ephemerals", 80, i -> ephemeral(1, "/n" + i));
+        measure("long ephemerals", 90, i -> ephemeral(1, "/" + "n".repeat(500) + i));
         measure(
                 "containers",
-                60,
+                80,
                 i -> apply(
                         1,
                         OpCode.CREATE_CONTAINER,
@@ -76,10 +79,18 @@ final class TreeShapes {
             ephemeral(i + 1, "/a" + i);
             ephemeral(i + 1, "/b" + i);
         });
-        measure("ACLs", 50, i -> {
-            List<Acl> acl = List.of(new Acl(1, new Id("digest", i + ":" + "x".repeat(28))));
-            apply(1, OpCode.CREATE, new CreateTxn("/n" + i, Bytes.EMPTY, acl, false, CreateTxn.INCREMENT));
-        });
+        for (int entries : new int[] {1, 16, 17, 500}) {
+            // Without compressed references, all ACLs count a fifth more, although packed ones do not grow.
+            measure("ACLs of " + entries, 80, i -> {
+                List<Acl> acl = IntStream.range(0, entries)
+                        .mapToObj(n -> new Acl(1, new Id("digest", i + ":" + "x".repeat(28) + n)))
+                        .toList();
+                JuteWriter out = new JuteWriter();
+                Acl.encodeList(out, acl);
+                List<Acl> decoded = Acl.decodeList(new JuteReader(out.toBytes()));
+                apply(1, OpCode.CREATE, new CreateTxn("/n" + i, Bytes.EMPTY, decoded, false, CreateTxn.INCREMENT));
+            });
+        }
     }
 
     private void createAndDeleteMany() {
