@@ -16,6 +16,9 @@ final class DeferredSessions {
     static final int BURST_MILLIS = 100;
     private static final int SHARE_OF_TIMEOUT = 10;
 
+    /** The burst may be one application's doing, which must not hold up the others. */
+    private static final int MAX_WAIT_MILLIS = 500;
+
     private record Waiting(ClientConnection link, long untilNanos) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
@@ -42,7 +45,8 @@ final class DeferredSessions {
         if (count < BURST_SIZE || now.isAtOrAfter(burstEndNanos())) {
             return false;
         }
-        waiting.add(new Waiting(link, now.plusMillis(link.timeoutMillis / SHARE_OF_TIMEOUT)));
+        waiting.add(
+                new Waiting(link, now.plusMillis(Math.min(MAX_WAIT_MILLIS, link.timeoutMillis / SHARE_OF_TIMEOUT))));
         return true;
     }
 

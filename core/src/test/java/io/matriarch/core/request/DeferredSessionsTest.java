@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who comes first when many clients come at once. */
 class DeferredSessionsTest {
@@ -25,8 +27,12 @@ class DeferredSessionsTest {
     }
 
     private TestClient newcomer() {
+        return newcomer(TIMEOUT_MILLIS);
+    }
+
+    private TestClient newcomer(int timeoutMillis) {
         TestClient client = server.client();
-        client.connect(TIMEOUT_MILLIS);
+        client.connect(timeoutMillis);
         server.settle();
         return client;
     }
@@ -56,12 +62,13 @@ class DeferredSessionsTest {
         assertThat(newcomer().connected().sessionId()).isNotZero();
     }
 
-    @Test
-    void newcomers_waitForATenthOfTheirTimeoutAtMost() {
-        List<Long> sessions = crowd(DeferredSessions.BURST_SIZE + TIMEOUT_MILLIS / 10);
+    @ParameterizedTest
+    @CsvSource({"4000, 400", "40000, 500"})
+    void newcomers_waitForATenthOfTheirTimeoutOrHalfASecond(int timeoutMillis, int waitMillis) {
+        List<Long> sessions = crowd(DeferredSessions.BURST_SIZE + waitMillis);
         sessions.subList(0, DeferredSessions.BURST_SIZE)
                 .forEach(session -> server.client().resume(session));
-        TestClient newcomer = newcomer();
+        TestClient newcomer = newcomer(timeoutMillis);
         TestClient gone = newcomer();
         server.clientService.linkDown(server.now(), gone.link);
         for (long session : sessions.subList(DeferredSessions.BURST_SIZE, sessions.size())) {
