@@ -136,6 +136,35 @@ class FullHeapReplicationTest {
     }
 
     @Test
+    void r36_aSessionThatWritesLittleWaitsForOneSecond() {
+        Configuration all = PeerFixture.configuration(3, 3);
+        PeerConfig config = new PeerConfig(new ServerId(3), all, all, Limits.ofTicks(4_000, 20, 10));
+        PeerFixture leader = server(3, 300_000);
+        leader.restartWith(config.replicationBytes(300_000), leader.disk().recovered())
+                .step(new Event.TimePassed());
+        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
+        two.forwards(WRITER, 0, new Request.CreateSession(40_000))
+                .forwards(QUIET, 0, new Request.CreateSession(40_000))
+                .ack(z(2, 2));
+        leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
+        for (int i = 1; i <= 2; i++) {
+            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[70_000]), -1))
+                    .ack(leader.status().lastLogged());
+        }
+        two.forwards(WRITER, 3, new Request.SetData("/", Bytes.EMPTY, -1));
+        two.forwards(QUIET, 100, new Request.SetData("/", Bytes.wrap(new byte[10_000]), -1));
+        two.forwards(QUIET, 101, new Request.SetData("/", Bytes.EMPTY, -1));
+        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1);
+
+        leader.afterMillis(1_100);
+        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 101);
+
+        two.ack(leader.status().lastLogged());
+        leader.afterMillis(3_000);
+        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 101, 2, 3);
+    }
+
+    @Test
     void r36_aSmallWriteDoesNotWaitForALaggingFollower() {
         PeerFixture leader = server(3, 300_000);
         ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.port.Now;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.tree.HeapEstimate;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays requests before they are proposed while there is {@link ReplicationPressure} (ZAB-R36). A session's occasional small requests
- * overtake those of other sessions, so that elections and locks keep working. The requests of one session stay in order.
+ * overtake those of other sessions, so that elections and locks keep working. A session that writes little waits in a separate queue, for a
+ * second at most. The requests of one session stay in order.
  */
 final class WriteThrottle {
     private static final int SMALL_BYTES = 2 << 10;
@@ -24,6 +26,11 @@ final class WriteThrottle {
     private static final int PERIOD_MILLIS = 1_000;
     /** Pressure also ends without an event, when a server turns out to be stalled. */
     private static final int POLL_MILLIS = 50;
+
+    /** The heap use of the writes that a session may put into the short queue within syncLimit. */
+    private static final int BRIEF_BYTES = 64 << 10;
+
+    private static final int BRIEF_MILLIS = 1_000;
 
     enum Kind {
         WRITE,
@@ -37,41 +44,93 @@ final class WriteThrottle {
 
     private record SyncsOf(@Nullable LearnerLink origin) {}
 
+    /** Delayed requests, oldest first. */
+    private static final class Lane {
+        final Deque<Delayed> requests = new ArrayDeque<>();
+        final Map<Object, Integer> countByOrder = new HashMap<>();
+        long heapBytes;
+
+        boolean hasAnyOf(List<Object> orders) {
+            return orders.stream().anyMatch(countByOrder::containsKey);
+        }
+
+        boolean isDue(Now now) {
+            return !requests.isEmpty() && now.isAtOrAfter(requests.element().dueNanos);
+        }
+
+        void add(Delayed request) {
+            requests.add(request);
+            heapBytes += request.heapBytes;
+            request.orders.forEach(order -> countByOrder.merge(order, 1, Integer::sum));
+        }
+
+        void runFirst() {
+            Delayed first = requests.remove();
+            removed(first);
+            first.request.run();
+        }
+
+        void forget(LearnerLink link) {
+            requests.stream().filter(request -> request.origin == link).forEach(this::removed);
+            requests.removeIf(request -> request.origin == link);
+        }
+
+        private void removed(Delayed request) {
+            heapBytes -= request.heapBytes;
+            request.orders.forEach(
+                    order -> countByOrder.computeIfPresent(order, (key, count) -> count == 1 ? null : count - 1));
+        }
+    }
+
     private final ZabContext zab;
     private final LearnerLinks links;
     private final ReplicationPressure pressure;
-    private final Deque<Delayed> delayed = new ArrayDeque<>();
-    private final Map<Object, Integer> delayedByOrder = new HashMap<>();
+    private final Lane delayed = new Lane();
+    /** No request in this queue must follow one in {@link #delayed}. */
+    private final Lane brief = new Lane();
+
+    private final Map<Long, Long> briefBytesBySession = new HashMap<>();
     private final Map<Long, Integer> overtakes = new HashMap<>();
-    private long delayedBytes;
     private long periodEndNanos;
+    private long briefPeriodEndNanos;
 
     WriteThrottle(ZabContext zab, LearnerLinks links, ReplicationPressure pressure) {
         this.zab = zab;
         this.links = links;
         this.pressure = pressure;
         this.periodEndNanos = zab.now().nanos();
+        this.briefPeriodEndNanos = periodEndNanos;
     }
 
     /** Runs {@code request} now or in a later step. {@code origin} is null for this server's own clients. */
     void submit(@Nullable LearnerLink origin, long sessionId, Kind kind, int sizeBytes, Runnable request) {
         Pressure current = kind == Kind.WRITE ? pressure.current() : Pressure.NONE;
-        if (current == Pressure.NONE && delayed.isEmpty()) {
+        if (current == Pressure.NONE && isEmpty()) {
             request.run();
             return;
         }
         List<Object> orders = ordersOf(origin, sessionId, kind);
-        if (orders.stream().noneMatch(delayedByOrder::containsKey)
+        boolean isBehindDelayed = delayed.hasAnyOf(orders);
+        if (!isBehindDelayed
+                && !brief.hasAnyOf(orders)
                 && (kind != Kind.WRITE || (current != Pressure.CRITICAL && mayOvertake(sessionId, sizeBytes)))) {
             request.run();
             return;
         }
+        long entryBytes = ReplicationMemory.ENTRY_BYTES + HeapEstimate.ofArray(sizeBytes);
+        boolean isBrief = !isBehindDelayed && mayWaitBriefly(sessionId, entryBytes);
+        long syncMillis = zab.limits().syncMillis();
+        long dueNanos = zab.now().plusMillis(isBrief ? Math.min(BRIEF_MILLIS, syncMillis) : syncMillis);
         // The requests of this server's own clients are already counted.
-        long heapBytes = origin == null ? 0 : ReplicationMemory.ENTRY_BYTES + HeapEstimate.ofArray(sizeBytes);
-        delayed.add(new Delayed(
-                origin, orders, heapBytes, zab.now().plusMillis(zab.limits().syncMillis()), request));
-        delayedBytes += heapBytes;
-        orders.forEach(order -> delayedByOrder.merge(order, 1, Integer::sum));
+        (isBrief ? brief : delayed).add(new Delayed(origin, orders, origin == null ? 0 : entryBytes, dueNanos, request));
+    }
+
+    private boolean mayWaitBriefly(long sessionId, long entryBytes) {
+        if (zab.now().isAtOrAfter(briefPeriodEndNanos)) {
+            briefPeriodEndNanos = zab.now().plusMillis(zab.limits().syncMillis());
+            briefBytesBySession.clear();
+        }
+        return briefBytesBySession.merge(sessionId, entryBytes, Long::sum) <= BRIEF_BYTES;
     }
 
     private List<Object> ordersOf(@Nullable LearnerLink origin, long sessionId, Kind kind) {
@@ -93,38 +152,31 @@ final class WriteThrottle {
 
     /** Runs the requests that need not or cannot wait any longer. */
     void advance() {
-        while (!delayed.isEmpty() && (isOverdue() || pressure.current() == Pressure.NONE)) {
-            Delayed next = delayed.remove();
-            removed(next);
-            next.request.run();
+        while (!isEmpty() && (isOverdue() || pressure.current() == Pressure.NONE)) {
+            (brief.requests.isEmpty() ? delayed : brief).runFirst();
         }
     }
 
     /** A Matriarch learner with the same heap forwards about one share. A ZooKeeper learner has no such limit. */
     private boolean isOverdue() {
         ReplicationMemory buffers = zab.history().buffers();
-        return zab.now().isAtOrAfter(delayed.element().dueNanos)
-                || delayedBytes
+        return brief.isDue(zab.now())
+                || delayed.isDue(zab.now())
+                || brief.heapBytes + delayed.heapBytes
                         > buffers.tailLimitBytes() + Math.min(2, links.all().size()) * buffers.shareBytes();
     }
 
     /** Discards the requests of a closed connection. */
     void forget(LearnerLink link) {
-        delayed.stream().filter(request -> request.origin == link).forEach(this::removed);
-        delayed.removeIf(request -> request.origin == link);
-    }
-
-    private void removed(Delayed request) {
-        delayedBytes -= request.heapBytes;
-        request.orders.forEach(
-                order -> delayedByOrder.computeIfPresent(order, (key, count) -> count == 1 ? null : count - 1));
+        brief.forget(link);
+        delayed.forget(link);
     }
 
     boolean isEmpty() {
-        return delayed.isEmpty();
+        return brief.requests.isEmpty() && delayed.requests.isEmpty();
     }
 
     long deadlineNanos() {
-        return delayed.isEmpty() ? Long.MAX_VALUE : zab.now().plusMillis(POLL_MILLIS);
+        return isEmpty() ? Long.MAX_VALUE : zab.now().plusMillis(POLL_MILLIS);
     }
 }
