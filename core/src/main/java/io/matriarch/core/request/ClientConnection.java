@@ -144,6 +144,9 @@ final class ClientConnection {
     /** The most that {@link WatchClaims} has recorded for this connection. */
     long claimedBytes;
 
+    /** Whether the session has written through another connection. Only the current leader knows which of the two is valid. */
+    boolean mayHaveMoved;
+
     /** The highest zxid in a response. Events do not count, because clients do not remember their zxids. */
     long answeredZxid;
 

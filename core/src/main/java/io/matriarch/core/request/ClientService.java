@@ -260,7 +260,7 @@ public final class ClientService {
             boolean isInHandshake = link.phase == ClientConnection.Phase.WAITING_FOR_LEASES
                     || link.phase == ClientConnection.Phase.CREATING
                     || link.phase == ClientConnection.Phase.REVALIDATING;
-            if (isInHandshake || !pipeline.canResend(link)) {
+            if (isInHandshake || link.mayHaveMoved || !pipeline.canResend(link)) {
                 connections.close(link, reason);
             } else {
                 link.heldSinceNanos = now.nanos();

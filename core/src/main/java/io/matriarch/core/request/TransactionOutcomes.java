@@ -65,6 +65,8 @@ final class TransactionOutcomes {
             connections.close(link, session + " wrote through another server");
         } else if (header.type() == OpCode.ERROR && !sessions.isKnown(link.sessionId)) {
             connections.close(link, session + " could not be upgraded to a global session");
+        } else {
+            link.mayHaveMoved = true;
         }
     }
 
