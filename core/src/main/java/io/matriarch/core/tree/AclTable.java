@@ -39,10 +39,12 @@ final class AclTable {
 
     static final Entry OPEN = new Entry(NodeRecord.OPEN_ACL_ID, Acl.OPEN);
 
-    final AclRestrictions restrictions = new AclRestrictions();
-
     private final Map<List<Acl>, Entry> byList = new HashMap<>();
     private final Map<Long, Entry> byId = new LinkedHashMap<>();
+
+    final AclRestrictions restrictions =
+            new AclRestrictions(() -> byId.values().stream().map(entry -> entry.list));
+
     private long lastId;
     private int unresolved;
     private long heapBytes;

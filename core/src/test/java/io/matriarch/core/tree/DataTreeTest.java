@@ -279,6 +279,21 @@ class DataTreeTest {
         assertThat(view.retainedBytes()).isBetween(aclBytes, aclBytes * 3 / 2);
     }
 
+    @Test
+    void allAddressesAreFoundWhenThereAreTooManyToIndex() {
+        for (int i = 1; i <= 20; i++) {
+            Txns.applyAll(tree, Txns.create(i, "/n" + i, i, largeAcl(i)));
+        }
+        assertThat(tree.aclRestrictions().addresses().count()).isEqualTo(2000);
+
+        for (int i = 1; i < 20; i++) {
+            Txns.applyAll(tree, Txns.delete(20 + i, "/n" + i));
+        }
+
+        assertThat(tree.aclRestrictions().addresses())
+                .containsExactlyElementsOf(largeAcl(20).stream().map(Acl::id).toList());
+    }
+
     private static List<Acl> largeAcl(int number) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> new Acl(1, new Id("ip", "10.0." + number + "." + i)))

@@ -192,13 +192,14 @@ final class AdminCaller {
     /** Returns an {@code ip} id in some ACL that matches {@code other} but not this caller, or null if there is none. */
     @Nullable
     Id addressOnlyOf(AdminCaller other, DataTree tree) {
-        for (Id id : tree.aclRestrictions().addresses()) {
-            List<Acl> acl = List.of(new Acl(Permission.READ, id));
-            if (other.has(Permission.READ, acl) && !has(Permission.READ, acl)) {
-                return id;
-            }
-        }
-        return null;
+        return tree.aclRestrictions()
+                .addresses()
+                .filter(id -> {
+                    List<Acl> acl = List.of(new Acl(Permission.READ, id));
+                    return other.has(Permission.READ, acl) && !has(Permission.READ, acl);
+                })
+                .findFirst()
+                .orElse(null);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.port.Now;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.database.ReplicationMemory.Pressure;
+import io.matriarch.core.port.Now;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
@@ -122,7 +122,8 @@ final class WriteThrottle {
         long syncMillis = zab.limits().syncMillis();
         long dueNanos = zab.now().plusMillis(isBrief ? Math.min(BRIEF_MILLIS, syncMillis) : syncMillis);
         // The requests of this server's own clients are already counted.
-        (isBrief ? brief : delayed).add(new Delayed(origin, orders, origin == null ? 0 : entryBytes, dueNanos, request));
+        (isBrief ? brief : delayed)
+                .add(new Delayed(origin, orders, origin == null ? 0 : entryBytes, dueNanos, request));
     }
 
     private boolean mayWaitBriefly(long sessionId, long entryBytes) {

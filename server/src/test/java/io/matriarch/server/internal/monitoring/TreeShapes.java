@@ -79,6 +79,12 @@ final class TreeShapes {
             ephemeral(i + 1, "/a" + i);
             ephemeral(i + 1, "/b" + i);
         });
+        measure("addresses", 80, i -> {
+            List<Acl> acl = IntStream.range(0, 200)
+                    .mapToObj(n -> new Acl(1, new Id("ip", "10." + i / 256 + "." + i % 256 + "." + n)))
+                    .toList();
+            apply(1, OpCode.CREATE, new CreateTxn("/n" + i, Bytes.EMPTY, acl, false, CreateTxn.INCREMENT));
+        });
         for (int entries : new int[] {1, 16, 17, 500}) {
             // Without compressed references, all ACLs count a fifth more, although packed ones do not grow.
             measure("ACLs of " + entries, 80, i -> {
