@@ -58,7 +58,7 @@ class MemoryLimitsTest {
                 Named.of("tiny znodes", i -> create("/n" + i, 0)),
                 Named.of("long names", i -> create("/" + "\u4e2d".repeat(2_000) + i, 1)),
                 Named.of("large ephemerals", i -> create("/n" + i, 7_000, Acl.OPEN, 1)),
-                Named.of("distinct ACLs", i -> create("/n" + i, 0, acl(i, 1_000), 0)),
+                Named.of("distinct ACLs", i -> create("/n" + i, 1, acl(i, 1_000), 0)),
                 Named.of("setData", i -> new Request.SetData("/", bytes(5_000 * i), -1)),
                 Named.of("setACL", i -> new Request.SetAcl("/", acl(i, 1_000 * i), -1)),
                 Named.of("multi", i -> new Request.Multi(List.of(create("/a" + i, 900), create("/b" + i, 900)))));
