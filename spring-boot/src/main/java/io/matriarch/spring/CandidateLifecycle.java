@@ -164,6 +164,10 @@ final class CandidateLifecycle
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        if (isFinal) {
+            events.dropEvents();
+            events.awaitListeners(deadlineNanos);
+        }
     }
 
     @Override

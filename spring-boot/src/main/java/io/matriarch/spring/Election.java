@@ -48,6 +48,9 @@ final class Election {
     /** True from {@code Leading} until {@code SteppedDown} has been handled. Guarded by {@code this}. */
     private boolean isLeading;
 
+    /** True from {@code Leading} until the listeners have returned from {@code SteppedDown}. Guarded by {@code this}. */
+    private boolean owesSteppedDown;
+
     private volatile boolean hasJoined;
     private volatile boolean isClosed;
     private volatile boolean isConnected;
@@ -169,6 +172,11 @@ final class Election {
         return true;
     }
 
+    /** Waits until the listeners have handled {@code SteppedDown}, but not for calls. */
+    synchronized void awaitSteppedDown(long deadlineNanos) {
+        Monitors.awaitUninterruptibly(this, () -> !owesSteppedDown || Call.isExiting(listenerThread), deadlineNanos);
+    }
+
     /** Runs the body if this instance leads; otherwise returns {@link Skipped#CALL}. */
     @Nullable
     Object invoke(Body body) throws Throwable {
@@ -275,6 +283,7 @@ final class Election {
             hasWaited = true;
         } else if (event instanceof CandidacyEvent.Leading leading) {
             isLeading = true;
+            owesSteppedDown = true;
             LOG.info("Acquired " + leading.leadership());
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             calls.forEach(Election::interruptIfEnded);
@@ -287,6 +296,8 @@ final class Election {
     }
 
     private synchronized void awaitCalls(Leadership ended) {
+        owesSteppedDown = false;
+        notifyAll();
         boolean wasInterrupted = false;
         while (calls.containsValue(ended)) {
             try {

@@ -182,8 +182,12 @@ final class Elections {
 
     private boolean awaitStopped(long deadlineNanos) throws InterruptedException {
         List<Election> elections = List.copyOf(byName.values());
-        if (Call.current() != null || elections.stream().anyMatch(Election::isListenerThread)) {
+        if (elections.stream().anyMatch(Election::isListenerThread)) {
             return false; // the thread would wait for itself
+        }
+        if (Call.current() != null) {
+            elections.forEach(election -> election.awaitSteppedDown(deadlineNanos));
+            return false;
         }
         boolean allStopped = true;
         for (Election election : elections) {

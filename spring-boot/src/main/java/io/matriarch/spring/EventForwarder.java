@@ -28,7 +28,11 @@ final class EventForwarder implements Election.Listener {
     /** Completes when {@code @EventListener} methods are registered, or when startup fails. */
     private final CompletableFuture<Void> started = new CompletableFuture<>();
 
-    private volatile boolean isClosed;
+    /** The threads that are in a listener, once for each nested event. Guarded by {@code this}. */
+    private final List<Thread> publishing = new ArrayList<>();
+
+    /** Guarded by {@code this}. */
+    private boolean isClosed;
 
     EventForwarder(ConfigurableApplicationContext context) {
         this.context = context;
@@ -39,9 +43,18 @@ final class EventForwarder implements Election.Listener {
     }
 
     /** Drops further events, because the listeners are about to be destroyed. */
-    void dropEvents() {
+    synchronized void dropEvents() {
         isClosed = true;
         started.complete(null);
+    }
+
+    /** Waits until other threads have returned from their listeners. */
+    synchronized void awaitListeners(long deadlineNanos) {
+        Monitors.awaitUninterruptibly(
+                this,
+                () -> publishing.stream()
+                        .allMatch(thread -> thread.equals(Thread.currentThread()) || Call.isExiting(thread)),
+                deadlineNanos);
     }
 
     void overrun(String path, Leadership leadership) {
@@ -53,10 +66,24 @@ final class EventForwarder implements Election.Listener {
     @Override
     public List<Throwable> publish(Object event) {
         started.join();
-        List<Throwable> failures = new ArrayList<>();
-        if (isClosed) {
-            return failures;
+        synchronized (this) {
+            if (isClosed) {
+                return List.of();
+            }
+            publishing.add(Thread.currentThread());
         }
+        try {
+            return deliver(event);
+        } finally {
+            synchronized (this) {
+                publishing.remove(Thread.currentThread());
+                notifyAll();
+            }
+        }
+    }
+
+    private List<Throwable> deliver(Object event) {
+        List<Throwable> failures = new ArrayList<>();
         Consumer<Throwable> onFailure = failure -> {
             LOG.error("An event listener failed on " + event, failure);
             failures.add(failure);

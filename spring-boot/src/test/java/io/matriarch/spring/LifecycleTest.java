@@ -6,6 +6,7 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
 import jakarta.annotation.PreDestroy;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,68 @@ class LifecycleTest extends ApplicationFixture {
         ConfigurableApplicationContext context = runLeader(application(Listener.class, Resource.class));
         context.close();
         assertThat(journal.entries()).containsExactly("Leading", "SteppedDown", "closing", "destroyed");
+    }
+
+    /** Stays in each event that ends a candidacy until the closing thread waits, or has finished without waiting. */
+    static class SlowListener {
+        @Autowired
+        Journal journal;
+
+        volatile Thread closer;
+        volatile boolean hasClosed;
+
+        @EventListener({CandidacyEvent.SteppedDown.class, String.class})
+        void on(Object event) {
+            journal.add("entered");
+            ApplicationFixture.eventually(
+                    () -> assertThat(hasClosed || isWaitingInTheStarter()).isTrue());
+            journal.add("returned");
+        }
+
+        private boolean isWaitingInTheStarter() {
+            return closer != null
+                    && closer.getState() == Thread.State.TIMED_WAITING
+                    && Arrays.stream(closer.getStackTrace())
+                            .anyMatch(frame -> frame.getClassName().equals(CandidateLifecycle.class.getName()));
+        }
+
+        void close(ConfigurableApplicationContext context) {
+            closer = Thread.currentThread();
+            context.close();
+            hasClosed = true;
+        }
+    }
+
+    @Test
+    void guardedMethodThatClosesTheApplication_stepsDownBeforeOtherBeansStop() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class, SlowListener.class, Resource.class));
+        SlowListener listener = context.getBean(SlowListener.class);
+
+        context.getBean(Guarded.class).run(() -> listener.close(context));
+
+        assertThat(journal.entries()).containsExactly("entered", "returned", "closing", "destroyed");
+    }
+
+    @Test
+    void eventInProgress_endsBeforeOtherBeansStop() {
+        ConfigurableApplicationContext context = runWithoutServers(SlowListener.class);
+        EventForwarder events = context.getBean(EventForwarder.class);
+        CompletableFuture<Void> published = inThread(() -> events.publish("an event"));
+        journal.await("entered");
+
+        context.getBean(SlowListener.class).close(context);
+
+        assertThat(journal.entries()).containsExactly("entered", "returned");
+        published.join();
+    }
+
+    private ConfigurableApplicationContext runWithoutServers(Class<?> bean) {
+        AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+        context.getBeanFactory().registerSingleton("journal", journal);
+        context.register(CandidateAutoConfiguration.class, bean);
+        context.refresh();
+        return context;
     }
 
     @Test
