@@ -474,7 +474,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     // --- time ----------------------------------------------------------------------------------------------------
 
-    /** Advances a leadership transfer or an epoch rollover. Called at the end of each step. */
+    /** Advances waiting closeSessions, a leadership transfer or an epoch rollover. Called at the end of each step. */
     public void advance() {
         if (broadcast != null && !exit.isDue() && !isReloading) {
             broadcast.advance();

@@ -49,6 +49,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     private final Proposer proposer;
     private final ReplicationPressure pressure;
     private final WriteThrottle throttle;
+    private final SessionCloses closes;
     private final LeaderRequests requests;
     private final ZnodeReaper removals;
     private final Succession succession;
@@ -93,8 +94,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 Zxid.of(discovery.epoch(), 0));
         this.pressure = new ReplicationPressure(zab, links);
         this.throttle = new WriteThrottle(zab, links, pressure);
+        this.closes = new SessionCloses(zab.history(), proposer);
         this.requests = new LeaderRequests(
-                zab.self(), zab.clientService(), zab.clock(), sessions, proposer, throttle, confirmed);
+                zab.self(), zab.clientService(), zab.clock(), sessions, proposer, throttle, closes, confirmed);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
         this.succession = new Succession(zab, links, proposer, commitment, exit);
         this.nextQuorumCheckNanos = zab.now().plusMillis(zab.limits().tickMillis());
@@ -152,7 +154,8 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     private void closeSession(long sessionId) {
         sessions.markClosing(sessionId);
-        proposer.proposeUnchecked(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, List.of()));
+        WriteRequest close = new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, List.of());
+        closes.submit(null, sessionId, () -> proposer.proposeUnchecked(close));
     }
 
     /** The expiration tracker for global sessions. */
@@ -275,6 +278,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         confirmed.forget(link);
         proposer.forget(link);
         throttle.forget(link);
+        closes.forget(link);
         lease.renew();
         succession.leaveIfFollowed();
     }
@@ -349,8 +353,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         throttle.advance();
     }
 
-    /** Advances a leadership transfer or an epoch rollover. */
+    /** Advances waiting closeSessions, a leadership transfer or an epoch rollover. */
     void advance() {
+        closes.advance();
         succession.advance();
         if (exit.isDue() || succession.isHandingOver()) {
             return;
@@ -373,7 +378,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         KeeperSurvey.refresh(zab, links);
         touchOwn();
         // A request that waits for the next epoch may still belong to a closed session.
-        if (!proposer.isHolding() && throttle.isEmpty()) {
+        if (!proposer.isHolding() && throttle.isEmpty() && closes.isEmpty()) {
             leaderSessions.answeredByAll(pingRounds.answeredByAll());
         }
         pingRounds.begin();

@@ -31,6 +31,7 @@ final class LeaderRequests implements Upstream {
     private final SessionTracker sessions;
     private final Proposer proposer;
     private final WriteThrottle throttle;
+    private final SessionCloses closes;
     private final LeaderConfirmationQueue confirmed;
 
     LeaderRequests(
@@ -40,6 +41,7 @@ final class LeaderRequests implements Upstream {
             SessionTracker sessions,
             Proposer proposer,
             WriteThrottle throttle,
+            SessionCloses closes,
             LeaderConfirmationQueue confirmed) {
         this.self = self;
         this.clientService = clientService;
@@ -47,6 +49,7 @@ final class LeaderRequests implements Upstream {
         this.sessions = sessions;
         this.proposer = proposer;
         this.throttle = throttle;
+        this.closes = closes;
         this.confirmed = confirmed;
     }
 
@@ -61,11 +64,23 @@ final class LeaderRequests implements Upstream {
                 request.sessionId(),
                 WriteThrottle.Kind.WRITE,
                 request.body().length(),
-                () -> proposer.propose(request, origin, isLocalHere));
+                () -> propose(request, origin, isLocalHere));
+    }
+
+    private void propose(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
+        if (request.opcode() == OpCode.CLOSE_SESSION && !throttle.needsOrder(origin)) {
+            closes.submit(origin, request.sessionId(), () -> proposer.propose(request, origin, isLocalHere));
+        } else {
+            closes.proposeNow(request.sessionId());
+            proposer.propose(request, origin, isLocalHere);
+        }
     }
 
     private void inTurn(@Nullable LearnerLink origin, long sessionId, WriteThrottle.Kind kind, Runnable request) {
-        throttle.submit(origin, sessionId, kind, 0, () -> proposer.inTurn(origin, request));
+        throttle.submit(origin, sessionId, kind, 0, () -> {
+            closes.proposeNow(sessionId);
+            proposer.inTurn(origin, request);
+        });
     }
 
     @Override

@@ -134,10 +134,14 @@ final class WriteThrottle {
         return briefBytesBySession.merge(sessionId, entryBytes, Long::sum) <= BRIEF_BYTES;
     }
 
+    /** Compat: a ZooKeeper learner, also behind an observer master, expects all its requests in order. */
+    boolean needsOrder(@Nullable LearnerLink origin) {
+        return origin != null
+                && (!origin.has(Capabilities.CUMULATIVE) || zab.observers().isServed());
+    }
+
     private List<Object> ordersOf(@Nullable LearnerLink origin, long sessionId, Kind kind) {
-        // Compat: a ZooKeeper learner, also behind an observer master, expects all its requests in order.
-        if (origin != null
-                && (!origin.has(Capabilities.CUMULATIVE) || zab.observers().isServed())) {
+        if (origin != null && needsOrder(origin)) {
             return List.of(sessionId, origin);
         }
         return kind == Kind.SYNC ? List.of(sessionId, new SyncsOf(origin)) : List.of(sessionId);

@@ -1,0 +1,88 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.core.zab.log.History;
+import io.matriarch.wire.Zxid;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proposes the closeSessions of many sessions in rounds (ZAB-R37). A closeSession is a small request that can delete much of the tree. Other
+ * requests run between the rounds, and watchers read their events. Sessions with few ephemeral znodes go first, so that failover stays fast.
+ */
+final class SessionCloses {
+    /** A round ends when its sessions own ephemeral znodes of this size. */
+    private static final int ROUND_BYTES = 1 << 20;
+
+    private record Close(
+            long sessionId, long heapBytes, @Nullable LearnerLink origin, Runnable proposal) {}
+
+    private final History history;
+    private final Proposer proposer;
+    private final Map<Long, Close> bySession = new HashMap<>();
+    private final TreeSet<Close> waiting =
+            new TreeSet<>(Comparator.comparingLong(Close::heapBytes).thenComparingLong(Close::sessionId));
+
+    private long roundBytes;
+    private Zxid roundEnd = Zxid.ZERO;
+
+    SessionCloses(History history, Proposer proposer) {
+        this.history = history;
+        this.proposer = proposer;
+    }
+
+    /** Runs {@code proposal} now or in a later round. {@code origin} is the learner that forwarded the request, if any. */
+    void submit(@Nullable LearnerLink origin, long sessionId, Runnable proposal) {
+        proposeNow(sessionId);
+        Close close = new Close(sessionId, history.tree().ephemeralHeapBytes(sessionId), origin, proposal);
+        if (close.heapBytes == 0) {
+            proposal.run();
+        } else if (waiting.isEmpty() && hasRoom()) {
+            propose(close);
+        } else {
+            bySession.put(sessionId, close);
+            waiting.add(close);
+        }
+    }
+
+    /** Proposes the session's closeSession if it waits. Called before each later request of the session, which must not overtake it. */
+    void proposeNow(long sessionId) {
+        Close close = isEmpty() ? null : bySession.remove(sessionId);
+        if (close != null) {
+            waiting.remove(close);
+            propose(close);
+        }
+    }
+
+    /** Starts the next round if the previous one is committed. */
+    void advance() {
+        while (!isEmpty() && hasRoom()) {
+            proposeNow(waiting.first().sessionId);
+        }
+    }
+
+    private boolean hasRoom() {
+        if (!roundEnd.isAfter(history.lastCommitted())) {
+            roundBytes = 0;
+        }
+        return roundBytes < ROUND_BYTES;
+    }
+
+    private void propose(Close close) {
+        roundBytes += close.heapBytes;
+        close.proposal.run();
+        roundEnd = proposer.lastProposed();
+    }
+
+    /** Discards the requests of a closed connection. */
+    void forget(LearnerLink link) {
+        waiting.removeIf(close -> close.origin == link);
+        bySession.values().removeIf(close -> close.origin == link);
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+}
