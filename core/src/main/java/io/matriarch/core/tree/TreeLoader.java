@@ -87,6 +87,10 @@ final class TreeLoader {
             throw new MalformedException("snapshot " + label + (hasRoot ? " has no end marker" : " has no root"));
         }
         index();
+        // Callers keep the loader while they apply later transactions, which may delete all of this.
+        acls.clear();
+        aclBytes = 0;
+        place = new Cursor();
         tree.loaded(label, end, new Zxid(newest));
         return tree;
     }
