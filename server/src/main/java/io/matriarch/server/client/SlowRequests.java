@@ -17,6 +17,11 @@ final class SlowRequests {
     /** A request counts as stalled after this time below the rate that would complete it within the session timeout. */
     private static final int STALL_MILLIS = 1000;
 
+    /** Each evicted sender shortens that time for senders, down to this limit, because more of its kind may be queued. */
+    private static final int MIN_STALL_MILLIS = 100;
+
+    private static final int RECOVERY_MILLIS_PER_SCAN = 5;
+
     /** The time that a client may occupy a lane for which others wait. */
     private static final int LANE_MILLIS = 500;
 
@@ -25,9 +30,10 @@ final class SlowRequests {
     private final RequestMemory memory;
     private final Runnable scheduleScan;
     private final Map<RequestReader, Progress> watched = new LinkedHashMap<>();
+    private int senderStallMillis = STALL_MILLIS;
 
     /** The observations of one connection since its last complete frame. */
-    private static final class Progress {
+    private final class Progress {
         final RequestReader reader;
         long frames;
         long markBytes;
@@ -58,7 +64,7 @@ final class SlowRequests {
             slowMillis += SCAN_MILLIS;
             stalledMillis += SCAN_MILLIS;
             if (incomplete != null
-                    && (reader.receivedBytes() - markBytes) * reader.connection.timeoutMillis() / STALL_MILLIS
+                    && (reader.receivedBytes() - markBytes) * reader.connection.timeoutMillis() / senderStallMillis
                             >= incomplete.frameBytes()) {
                 markBytes = reader.receivedBytes();
                 stalledMillis = 0;
@@ -82,11 +88,15 @@ final class SlowRequests {
             }
         }
 
+        boolean isStalled() {
+            return stalledMillis >= (isSending() ? senderStallMillis : STALL_MILLIS);
+        }
+
         boolean isOverdue() {
             RequestSize incomplete = reader.incomplete();
             boolean isLarge =
                     incomplete != null && isSending() && incomplete.frameBytes() > RequestMemory.MEDIUM_FRAME_BYTES;
-            return stalledMillis >= STALL_MILLIS || slowMillis >= (isLarge ? LARGE_LANE_MILLIS : LANE_MILLIS);
+            return isStalled() || slowMillis >= (isLarge ? LARGE_LANE_MILLIS : LANE_MILLIS);
         }
     }
 
@@ -104,13 +114,15 @@ final class SlowRequests {
     void scan() {
         watched.keySet().removeIf(reader -> !reader.needsScans());
         List<Progress> all = List.copyOf(watched.values());
+        senderStallMillis =
+                all.isEmpty() ? STALL_MILLIS : Math.min(STALL_MILLIS, senderStallMillis + RECOVERY_MILLIS_PER_SCAN);
         Queue<Progress> stalledParked = new ArrayDeque<>();
         boolean hasWaiting = false;
         for (Progress each : all) {
             each.update();
             each.keepAlive();
             hasWaiting |= each.reader.account.isWaiting();
-            if (each.reader.account.isParked() && each.stalledMillis >= STALL_MILLIS) {
+            if (each.reader.account.isParked() && each.isStalled()) {
                 stalledParked.add(each);
             }
         }
@@ -145,6 +157,9 @@ final class SlowRequests {
 
     private void evict(Progress slow) {
         if (slow.reader.needsScans()) {
+            if (slow.isSending() && slow.isStalled()) {
+                senderStallMillis = Math.max(MIN_STALL_MILLIS, senderStallMillis * 3 / 4);
+            }
             String problem = slow.isSending() ? "its request has been incomplete" : "it has not read its responses";
             slow.reader.connection.evict(problem + " for " + slow.slowMillis + " ms, and other clients need the "
                     + (slow.reader.account.heldBytes() >> 10)

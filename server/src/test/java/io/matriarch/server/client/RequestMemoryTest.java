@@ -150,6 +150,25 @@ class RequestMemoryTest {
         assertThat(clients).anyMatch(client -> client.eviction.contains("incomplete"));
     }
 
+    @Test
+    void aLargeRequestDoesNotWaitASecondForEachStalledOne_andLaterPausesAreTolerated() {
+        ledger.setOpenOutputBytes(ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        connect(50, 1_000_000, OpCode.SET_DATA, 1).forEach(client -> client.unsentBytes -= 10);
+        Client healthy = connect(1, 1_040_000, OpCode.SET_DATA, 1).get(0);
+        connect(50, 1_000_000, OpCode.SET_DATA, 1).forEach(client -> client.unsentBytes -= 10);
+        healthy.bytesPerRound = 50_000;
+        run(25 * SECOND);
+        assertThat(healthy.answered).isOne();
+
+        run(10 * SECOND);
+        List<Client> later = connect(2, 1_000_000, OpCode.SET_DATA, 1);
+        later.forEach(client -> client.unsentBytes -= 10);
+        run(SECOND * 3 / 4);
+        later.forEach(client -> client.unsentBytes += 10);
+        run(SECOND);
+        assertThat(later).allMatch(client -> client.answered == 1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {20, 1000, 100_000, 1_000_000})
     void pipelinesOfBlockedReadersWaitWithoutDelayingOthers(int frameBytes) {
