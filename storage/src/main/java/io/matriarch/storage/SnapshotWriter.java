@@ -1,10 +1,12 @@
 package io.matriarch.storage;
 
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.disk.SnapshotFormat;
 import io.matriarch.wire.disk.SnapshotPiece;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -19,6 +21,7 @@ final class SnapshotWriter {
     /** The maximum number of bytes written between fsyncs, unless a single write is larger. */
     static final int MAX_UNFORCED_BYTES = 1 << 20;
 
+    /** The buffers are not in the heap ledger and must stay small, so large data is not copied. */
     private static final int FLUSH_BYTES = 256 << 10;
 
     private final FileSystem.WritableFile file;
@@ -26,7 +29,7 @@ final class SnapshotWriter {
     private final Zxid zxid;
     private final boolean writesTrailers;
     private final Adler32 adler = new Adler32();
-    private final JuteWriter buffer = new JuteWriter(FLUSH_BYTES);
+    private JuteWriter buffer = new JuteWriter(FLUSH_BYTES);
     private final OutputStream out;
     private long position;
     private long unforcedBytes;
@@ -39,7 +42,8 @@ final class SnapshotWriter {
         this.writesTrailers = options.writesTrailers();
         this.file = files.openForWriting(path);
         file.truncate(0);
-        this.out = options.compression().into(new FileOutput());
+        this.out = new BufferedOutputStream(options.compression().into(new FileOutput()), FLUSH_BYTES / 2);
+        buffer.resetToShare();
         SnapshotFormat.encodeHeader(buffer);
     }
 
@@ -61,7 +65,7 @@ final class SnapshotWriter {
         if (piece instanceof SnapshotPiece.End end) {
             writeSeals(end);
             isComplete = true;
-        } else if (buffer.length() >= FLUSH_BYTES) {
+        } else if (buffer.totalLength() >= FLUSH_BYTES) {
             flush();
         }
     }
@@ -99,10 +103,14 @@ final class SnapshotWriter {
     }
 
     private void flush() throws IOException {
-        int length = buffer.length();
-        adler.update(buffer.array(), 0, length);
-        out.write(buffer.array(), 0, length);
-        buffer.reset();
+        for (Bytes piece : buffer.pieces()) {
+            adler.update(piece.array(), piece.offset(), piece.length());
+            out.write(piece.array(), piece.offset(), piece.length());
+        }
+        if (buffer.array().length > FLUSH_BYTES) {
+            buffer = new JuteWriter(FLUSH_BYTES);
+        }
+        buffer.resetToShare();
     }
 
     /** Writes the file sequentially. Closing this stream leaves the file open, so that it can still be fsynced. */

@@ -2,6 +2,7 @@ package io.matriarch.storage;
 
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.storage.DataDirLayout.NumberedFile;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
@@ -37,15 +38,15 @@ final class TransactionLog {
 
     private static final int SMALL_GROUP_BYTES = 16 << 10;
 
-    private static final int FLUSH_BYTES = 1 << 20;
-    private static final int KEPT_BUFFER_BYTES = 4 << 20;
+    /** A buffer of this size is written, and so is a record, without a copy. The buffer is not in the heap ledger and must stay small. */
+    private static final int FLUSH_BYTES = 120 << 10;
 
     private final FileSystem files;
     private final DataDirLayout layout;
     private final long preAllocBytes;
     private final long maxFileBytes;
     private final LogCreationListener creation;
-    private JuteWriter buffer = new JuteWriter(64 << 10);
+    private final JuteWriter buffer = new JuteWriter(64 << 10);
     private @Nullable Zxid firstBuffered;
 
     private FileSystem.@Nullable WritableFile file;
@@ -83,6 +84,11 @@ final class TransactionLog {
     void append(LogEntry entry) throws IOException {
         if (firstBuffered == null) {
             firstBuffered = entry.zxid();
+        }
+        if (entry.payload().length() >= FLUSH_BYTES) {
+            LogFormat.encodePrefix(buffer, entry.payload());
+            flush(entry.payload());
+            return;
         }
         LogFormat.encodeRecord(buffer, entry.payload());
         if (buffer.length() >= FLUSH_BYTES) {
@@ -125,27 +131,33 @@ final class TransactionLog {
     }
 
     private void flush() throws IOException {
+        flush(null);
+    }
+
+    /** Writes the buffer, and then {@code payload} as the rest of the record whose prefix ends the buffer. */
+    private void flush(@Nullable Bytes payload) throws IOException {
         Zxid first = firstBuffered;
         if (first == null) {
             return;
         }
         FileSystem.WritableFile target = file == null ? create(first) : file;
-        int length = buffer.length();
+        int length = buffer.length() + (payload == null ? 0 : payload.length() + 1);
         if (unforcedBytes > 0 && unforcedBytes + length > MAX_UNFORCED_BYTES) {
             target.force();
             unforcedBytes = 0;
         }
         preallocate(target, length);
-        target.write(position, ByteBuffer.wrap(buffer.array(), 0, length));
+        target.write(position, ByteBuffer.wrap(buffer.array(), 0, buffer.length()));
+        if (payload != null) {
+            target.write(
+                    position + buffer.length(), ByteBuffer.wrap(payload.array(), payload.offset(), payload.length()));
+            target.write(position + length - 1, ByteBuffer.wrap(new byte[] {LogFormat.END_MARK}));
+        }
         position += length;
         unforcedBytes += length;
         allocateBlocks(target, length);
         firstBuffered = null;
-        if (buffer.array().length > KEPT_BUFFER_BYTES) {
-            buffer = new JuteWriter(FLUSH_BYTES);
-        } else {
-            buffer.reset();
-        }
+        buffer.reset();
     }
 
     /**

@@ -73,7 +73,11 @@ public final class NodeDigest {
     private void begin(Bytes path, @Nullable Bytes data) {
         crc.reset();
         gathered.reset();
-        gathered.writeRaw(path);
+        if (path.length() > MAX_GATHERED_BYTES) {
+            crc.update(path.array(), path.offset(), path.length());
+        } else {
+            gathered.writeRaw(path);
+        }
         if (data != null && data.length() > MAX_GATHERED_BYTES) {
             crc.update(gathered.array(), 0, gathered.length());
             crc.update(data.array(), data.offset(), data.length());

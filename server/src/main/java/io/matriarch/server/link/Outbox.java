@@ -87,7 +87,10 @@ public final class Outbox {
     /** Appends bytes that never change. A paced outbox copies them only when it sends them. */
     public void appendShared(Bytes bytes) {
         if (nextTurn == null) {
-            append(bytes.array(), bytes.offset(), bytes.length());
+            // A single copy of a large packet would need contiguous free regions of the heap.
+            for (int at = 0; at < bytes.length(); at += MAX_GATHERED_BYTES) {
+                append(bytes.array(), bytes.offset() + at, Math.min(MAX_GATHERED_BYTES, bytes.length() - at));
+            }
             return;
         }
         queueGathered(0).add(bytes);

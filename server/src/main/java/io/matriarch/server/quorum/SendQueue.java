@@ -78,7 +78,7 @@ final class SendQueue {
     }
 
     private void encode(Object message, JuteWriter scratch) {
-        scratch.reset();
+        scratch.resetToShare();
         if (message instanceof QuorumPacket packet) {
             packet.encode(scratch);
         } else {

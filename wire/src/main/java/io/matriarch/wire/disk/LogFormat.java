@@ -64,10 +64,15 @@ public final class LogFormat {
 
     /** Writes one record around {@code payload}. */
     public static void encodeRecord(JuteWriter out, Bytes payload) {
-        out.writeLong(checksumOf(payload));
-        out.writeInt(payload.length());
+        encodePrefix(out, payload);
         out.writeRaw(payload);
         out.writeByte(END_MARK);
+    }
+
+    /** Writes the part of a record that precedes {@code payload}. */
+    public static void encodePrefix(JuteWriter out, Bytes payload) {
+        out.writeLong(checksumOf(payload));
+        out.writeInt(payload.length());
     }
 
     /** The Adler-32 of {@code payload}, 0 to 2^32-1. */
