@@ -2,7 +2,9 @@ package io.matriarch.compat.overload;
 
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +23,9 @@ final class Bystanders {
     private static final int CANDIDATES = 3;
     private static final int PAUSE_MILLIS = 50;
 
+    /** At the limit of connections, a server can tell applications apart only by their address. */
+    private static final InetAddress SOURCE = otherLoopbackAddress();
+
     private final Trial trial;
     private final List<Semaphore> rounds = new ArrayList<>();
     private final List<CompletableFuture<Void>> running = new ArrayList<>();
@@ -30,6 +35,15 @@ final class Bystanders {
 
     Bystanders(Trial trial) {
         this.trial = trial;
+    }
+
+    private static InetAddress otherLoopbackAddress() {
+        try (Socket probe = new Socket()) {
+            probe.bind(new InetSocketAddress("127.0.0.2", 0));
+            return probe.getLocalAddress();
+        } catch (IOException notLocal) {
+            return InetAddress.getLoopbackAddress();
+        }
     }
 
     void start(PipelineClient admin, List<InetSocketAddress> servers) throws IOException {
@@ -103,7 +117,7 @@ final class Bystanders {
 
     private PipelineClient open(InetSocketAddress server) throws IOException {
         // A candidate sends no pings while the others restart.
-        return trial.open(server, Pace.HEALTHY, 4 * trial.deadlineMillis());
+        return trial.open(server, SOURCE, Pace.HEALTHY, 4 * trial.deadlineMillis());
     }
 
     private void repeat(String name, Workload.Task round, Collection<PipelineClient> sessions) {

@@ -11,6 +11,7 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -39,6 +40,7 @@ final class PipelineClient {
     private static final byte[] DISCARDED = new byte[128 << 10];
 
     private final InetSocketAddress server;
+    private final InetAddress source;
     private final Executor threads;
     private final int deadlineMillis;
     private final int sessionMillis;
@@ -52,8 +54,10 @@ final class PipelineClient {
     private long events;
     private long responseBytes;
 
-    PipelineClient(InetSocketAddress server, Executor threads, int deadlineMillis, int sessionMillis) {
+    PipelineClient(
+            InetSocketAddress server, InetAddress source, Executor threads, int deadlineMillis, int sessionMillis) {
         this.server = server;
+        this.source = source;
         this.threads = threads;
         this.deadlineMillis = deadlineMillis;
         this.sessionMillis = sessionMillis;
@@ -71,6 +75,9 @@ final class PipelineClient {
         // Sockets in TIME_WAIT would exhaust the local ports.
         next.setSoLinger(true, 0);
         next.setSoTimeout(deadlineMillis);
+        if (!source.equals(server.getAddress())) {
+            next.bind(new InetSocketAddress(source, 0));
+        }
         next.connect(server, deadlineMillis);
         connection = new RawConnection(next);
         opcodes.clear();

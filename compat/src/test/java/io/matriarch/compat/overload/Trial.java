@@ -4,6 +4,7 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,7 +114,11 @@ final class Trial {
 
     /** Opens a session. The trial closes those with the maximum timeout before it drains the tree. */
     PipelineClient open(InetSocketAddress server, Pace pace, int sessionMillis) throws IOException {
-        PipelineClient client = new PipelineClient(server, threads, deadlineMillis, sessionMillis);
+        return open(server, server.getAddress(), pace, sessionMillis);
+    }
+
+    PipelineClient open(InetSocketAddress server, InetAddress source, Pace pace, int sessionMillis) throws IOException {
+        PipelineClient client = new PipelineClient(server, source, threads, deadlineMillis, sessionMillis);
         clients.add(client);
         if (!client.connect(pace)) {
             throw new RejectedException(OpCode.CREATE_SESSION, ErrorCode.SESSION_EXPIRED);

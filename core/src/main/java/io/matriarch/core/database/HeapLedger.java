@@ -43,8 +43,8 @@ public final class HeapLedger {
     public HeapLedger(MemoryBudget budget, LongSupplier treeBytes) {
         this.budget = budget;
         this.treeBytes = treeBytes;
-        this.watches = new Reservation(this, 2 * budget.marginBytes());
-        this.connections = new Reservation(this, budget.marginBytes());
+        this.watches = new Reservation(this, 2 * budget.marginBytes(), budget.marginBytes());
+        this.connections = new Reservation(this, budget.marginBytes(), 0);
     }
 
     /** Counts the tree and its sessions as a JVM with {@code layout} stores them. */

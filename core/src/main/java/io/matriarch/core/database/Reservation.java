@@ -11,6 +11,9 @@ public final class Reservation {
 
     private final HeapLedger ledger;
     private final long marginBytes;
+    /** The last part of the overdraft, which this reservation leaves to others. */
+    private final long sparedBytes;
+
     private long reservedBytes;
     private long usedBytes;
 
@@ -19,8 +22,9 @@ public final class Reservation {
 
     private long periodStartNanos;
 
-    Reservation(HeapLedger ledger, long marginBytes) {
+    Reservation(HeapLedger ledger, long marginBytes, long sparedBytes) {
         this.ledger = ledger;
+        this.sparedBytes = sparedBytes;
         this.marginBytes = marginBytes;
         this.reservedBytes = marginBytes;
     }
@@ -42,7 +46,7 @@ public final class Reservation {
 
     /** Extends the reservation beyond the current use if the buffers can spare that much, and returns whether they can. */
     public boolean overdraw() {
-        if (usedBytes + marginBytes / 2 - reservedBytes > ledger.overdraftBytes()) {
+        if (usedBytes + marginBytes / 2 - reservedBytes > Math.max(0, ledger.overdraftBytes() - sparedBytes)) {
             return false;
         }
         reservedBytes = Math.max(reservedBytes, usedBytes + marginBytes / 2);

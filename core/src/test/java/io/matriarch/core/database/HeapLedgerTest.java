@@ -87,6 +87,19 @@ class HeapLedgerTest {
     }
 
     @Test
+    void watchesLeaveTheLastPartOfTheOverdraftToConnections() {
+        treeBytes = ledger.treeLimitBytes();
+        long bytes = 0;
+        while (watches.use(bytes) || watches.overdraw()) {
+            bytes += 1000;
+        }
+
+        assertThat(ledger.connections().use(ledger.connections().reservedBytes() + 1))
+                .isFalse();
+        assertThat(ledger.connections().overdraw()).isTrue();
+    }
+
+    @Test
     void garbageAndSinglePeaksCauseNoCorrection() {
         for (int i = 0; i < 3; i++) {
             check.sampled(127 * MB, 0);

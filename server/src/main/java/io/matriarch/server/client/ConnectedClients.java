@@ -34,6 +34,9 @@ final class ConnectedClients {
     /** An address with at most this many connections has not caused a shortage, and may be an operator's. */
     private static final int FEW_CONNECTIONS = 4;
 
+    /** Nor has an address with at most this share of all connections. */
+    private static final int FEW_PERCENT = 10;
+
     private final ServerConfig config;
     private final Supplier<HeapLedger> ledger;
 
@@ -130,7 +133,7 @@ final class ConnectedClients {
 
     private boolean reserve(ClientLink link) {
         Origin origin = origins.get(link.ip);
-        boolean isFew = origin == null || origin.count <= FEW_CONNECTIONS;
+        boolean isFew = origin == null || origin.count <= Math.max(FEW_CONNECTIONS, links.size() * FEW_PERCENT / 100);
         if (link.isSecure
                 && directBytes - (isFew ? MAX_GUESTS * TLS_DIRECT_BYTES : 0)
                         > config.memory().heapBytes()) {

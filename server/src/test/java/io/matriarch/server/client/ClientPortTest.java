@@ -26,8 +26,12 @@ import io.matriarch.wire.client.Response;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -378,6 +383,52 @@ class ClientPortTest {
                     .startsWith("session 0x7 at 127.0.0.1:" + caller.socket.getLocalPort() + " has read nothing for ")
                     .endsWith("; closing its connection");
         }
+    }
+
+    @Test
+    void anAddressThatFillsTheMemoryForConnectionsDoesNotLockOutAnother() throws Exception {
+        InetAddress other = InetAddress.getByName("127.0.0.2");
+        try (Socket probe = new Socket()) {
+            probe.bind(new InetSocketAddress(other, 0));
+        } catch (BindException e) {
+            Assumptions.abort("127.0.0.2 is not a local address");
+        }
+        open(builder -> builder.memory(MemoryBudget.of(32 * 20_000, 0)).maxConnections(0, 0));
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            while (isAdmitted(InetAddress.getLoopbackAddress(), sockets)) {
+                assertThat(sockets).hasSizeLessThan(400);
+            }
+            for (int i = 0; i < 10; i++) {
+                assertThat(isAdmitted(other, sockets)).as("connection %d", i).isTrue();
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    /** Opens a connection and sends a frame, which the port either passes on or answers by closing the connection. */
+    private boolean isAdmitted(InetAddress from, List<Socket> sockets) throws Exception {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
+        sockets.add(socket);
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(12).putInt(8).putLong(11).array());
+        socket.setSoTimeout(1);
+        for (int i = 0; i < 10_000 && events.isEmpty(); i++) {
+            try {
+                assertThat(socket.getInputStream().read()).isEqualTo(-1);
+                return false;
+            } catch (SocketTimeoutException stillOpen) {
+                // The port has not decided yet.
+            } catch (SocketException reset) {
+                return false;
+            }
+        }
+        events.next(Event.ClientLinkUp.class);
+        events.next(Event.ClientFrame.class);
+        return true;
     }
 
     @Test
