@@ -130,7 +130,12 @@ final class AdminClient {
 
     /** Describes a rejection together with its fix. */
     static String explained(Reply reply) {
-        return reply + ". "
+        String problem = reply.toString();
+        if (reply.status() == 413 && problem.contains("--data-dir")) {
+            return problem;
+        }
+        return problem
+                + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
                     case 401, 403 ->
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions.";

@@ -1,19 +1,20 @@
 package io.matriarch.core.tree;
 
+import io.matriarch.core.table.LongTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Fills an empty tree from a snapshot (DISK-5). */
 final class TreeLoader {
     private final DataTree tree;
-    private final Map<Long, List<Acl>> acls = new LinkedHashMap<>();
+    /** Exists next to a tree that may be full, and is not counted. */
+    private final LongTable<List<Acl>> acls = new LongTable<>();
+
     private boolean hasTables;
     private boolean hasRoot;
     private SnapshotPiece.@Nullable End end;

@@ -1,6 +1,7 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.port.StoredZnodes;
+import io.matriarch.core.table.LongTable;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.core.tree.TreeLineage;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     private final FileChannel channel;
     private final List<Extent> extents = new ArrayList<>();
     private final Queue<SnapshotPiece.MoreAcls> acls = new ArrayDeque<>();
-    private final Map<Long, Long> aclIds = new HashMap<>(Map.of(NodeRecord.OPEN_ACL_ID, NodeRecord.OPEN_ACL_ID));
+    private final LongTable<Long> aclIds = new LongTable<>();
     private int aclCount;
     private final Set<String> reservedPaths = new HashSet<>();
     /** The last path that was kept. All its ancestors exist. */
@@ -57,6 +57,7 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
 
     SpooledZnodes(Path file) throws IOException {
         this.file = file;
+        aclIds.put(NodeRecord.OPEN_ACL_ID, Long.valueOf(NodeRecord.OPEN_ACL_ID));
         this.channel = FileChannel.open(
                 file,
                 StandardOpenOption.CREATE,
@@ -147,8 +148,9 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
         }
     }
 
-    /** Throws MalformedException if a path occurs twice. */
-    void requireDistinctPaths() throws IOException {
+    /** Frees what only {@link #take} needs, because the tree is loaded while this object exists. Throws if a path occurs twice. */
+    void finish() throws IOException {
+        aclIds.clear();
         for (int pass = 0; pass < PASSES; pass++) {
             LongStream.Builder part = LongStream.builder();
             for (Extent extent : extents) {

@@ -91,7 +91,7 @@ final class UploadedSnapshot {
         SpooledZnodes rest = new SpooledZnodes(file.resolveSibling("incoming.znodes.tmp"));
         try {
             DataTree reserved = new UploadedSnapshot(heapLimitBytes, aclLimitBytes, rest).read(file);
-            rest.requireDistinctPaths();
+            rest.finish();
             return new Backup(reserved, rest);
         } catch (IOException | RuntimeException e) {
             rest.close();

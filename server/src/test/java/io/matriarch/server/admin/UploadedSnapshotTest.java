@@ -126,7 +126,7 @@ class UploadedSnapshotTest {
                         List.of(node("", -1, 0), node("/ab", -1, 0), node("/ephemeral", -1, 5))));
                 assertThatThrownBy(() -> {
                             rest.take(new SnapshotPiece.Nodes(List.of(invalid)));
-                            rest.requireDistinctPaths();
+                            rest.finish();
                         })
                         .as(invalid.path())
                         .isInstanceOf(MalformedException.class);
