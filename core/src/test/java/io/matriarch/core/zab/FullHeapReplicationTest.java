@@ -5,24 +5,31 @@ import static io.matriarch.core.peer.Entries.path;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.peer.Entries;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
+import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.txn.DeleteTxn;
+import io.matriarch.wire.txn.MultiTxn;
+import io.matriarch.wire.txn.SubTxn;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +95,25 @@ class FullHeapReplicationTest {
                 .isTrue();
         leader.upToDate();
         assertThat(learner.crashAndRestart().status().nodeCount()).isEqualTo(new DataTree().nodeCount() + 120);
+    }
+
+    @Test
+    void r35_aBufferedMultiKeepsOnlyItsEncoding() {
+        MultiTxn multi = new MultiTxn(List.of(new SubTxn(OpCode.DELETE, new DeleteTxn(path(z(1, 1))))));
+        LogEntry entry = Entries.entry(WRITER, 1, z(1, 41), OpCode.MULTI, multi);
+        assertThat(Proposal.decode(entry.zxid(), entry.payload()).packed().decoded())
+                .isNull();
+
+        PeerFixture learner = server(1, 300_000);
+        learner.turnsTo(3)
+                .accepts()
+                .leaderInfo(2)
+                .diff(z(1, 41))
+                .sendsCommitted(List.of(entry))
+                .newLeader(2)
+                .upToDate();
+
+        assertThat(learner.peer().tree().find(path(z(1, 1)))).isNull();
     }
 
     @Test

@@ -223,6 +223,9 @@ final class LeaderSynchronization {
     private void abandonLog(LearnerLink link, String reason) {
         hasLogFailed = true;
         history.setLogCostQuorum(!isEstablished);
+        out.trace(new TraceEvent.Warning(
+                TraceEvent.Topic.ZAB,
+                "Restarting the synchronization of " + link.who() + " with a snapshot: " + reason));
         links.drop(link, reason + "; a snapshot is needed");
     }
 

@@ -90,7 +90,7 @@ final class LearnerBroadcast {
         zab.gate().onLogDurable(acks::durableThrough);
         Deque<Proposal> uncommitted = synchronization.buffer().uncommitted();
         while (!uncommitted.isEmpty()) {
-            logAndAck(uncommitted.removeFirst());
+            logAndAck(uncommitted.removeFirst().unpacked());
         }
         commitThrough(synchronization.buffer().committed());
         synchronization.agree();

@@ -193,7 +193,7 @@ final class SynchronizationBuffer {
     private Proposal takeFirst() {
         Proposal first = proposals.removeFirst();
         bufferedBytes -= ReplicationMemory.bytesOf(first.entry());
-        return first;
+        return first.unpacked();
     }
 
     /** Logs and applies commits that follow NEWLEADER. A reconfiguration waits for UPTODATE, because it may end the role. */
@@ -222,7 +222,7 @@ final class SynchronizationBuffer {
         }
         requireOfKnownEpoch("proposal ", zxid);
         last = zxid;
-        proposals.addLast(proposal);
+        proposals.addLast(proposal.packed());
         long heapBytes = ReplicationMemory.bytesOf(proposal.entry());
         history.buffers().admit(heapBytes);
         bufferedBytes += heapBytes;

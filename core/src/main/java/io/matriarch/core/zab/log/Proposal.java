@@ -4,13 +4,19 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.disk.LogFormat;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.Txn;
+import org.jspecify.annotations.Nullable;
 
-/** A transaction in both forms: the encoded bytes that are logged and sent, and the decoded record. */
-public record Proposal(LogEntry entry, Txn txn) {
+/**
+ * A transaction in both forms: the encoded bytes that are logged and sent, and the decoded record.
+ *
+ * @param decoded null while the proposal is {@link #packed}
+ */
+public record Proposal(LogEntry entry, @Nullable Txn decoded) {
     public static Proposal of(Txn txn) {
         return new Proposal(new LogEntry(txn.header().zxid(), txn.encode()), txn);
     }
@@ -44,6 +50,22 @@ public record Proposal(LogEntry entry, Txn txn) {
                     "proposal " + zxid + " contains transaction " + txn.header().zxid());
         }
         return new Proposal(new LogEntry(zxid, payload), txn);
+    }
+
+    /** The decoded record. A packed proposal decodes it for each call. */
+    public Txn txn() {
+        return decoded == null ? Txn.decode(entry.payload()) : decoded;
+    }
+
+    /** Returns a form for a long wait in a buffer. The record of a multi or a closeSession can take several times its encoded size. */
+    public Proposal packed() {
+        int type = txn().header().type();
+        return type == OpCode.MULTI || type == OpCode.CLOSE_SESSION ? new Proposal(entry, null) : this;
+    }
+
+    /** Reverses {@link #packed}. */
+    public Proposal unpacked() {
+        return decoded == null ? new Proposal(entry, txn()) : this;
     }
 
     public Zxid zxid() {
