@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * requests run between the rounds, and watchers read their events. Sessions with few ephemeral znodes go first, so that failover stays fast.
  */
 final class SessionCloses {
-    /** A round ends when its sessions own ephemeral znodes of this size. */
+    /** A round ends when its sessions own ephemeral znodes of this size, or less if the buffers are small. */
     private static final int ROUND_BYTES = 1 << 20;
 
     private record Close(
@@ -67,7 +67,7 @@ final class SessionCloses {
         if (!roundEnd.isAfter(history.lastCommitted())) {
             roundBytes = 0;
         }
-        return roundBytes < ROUND_BYTES;
+        return roundBytes < Math.min(ROUND_BYTES, history.buffers().shareBytes() / 2);
     }
 
     private void propose(Close close) {
