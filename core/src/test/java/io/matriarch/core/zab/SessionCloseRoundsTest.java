@@ -11,6 +11,9 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.quorum.Heartbeat;
+import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +92,54 @@ class SessionCloseRoundsTest {
 
         assertThat(leader.logged()).extracting(txn -> txn.header().type()).endsWith(OpCode.CLOSE_SESSION, OpCode.ERROR);
         assertThat(closed()).containsExactly(1L, 3L);
+    }
+
+    @Test
+    void r37_followersGetALongerTimeoutBeforeAVeryLargeSessionIsClosed() {
+        PeerFixture server = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1))
+                .with(new HeartbeatConfig(40, 80))
+                .step(new Event.TimePassed());
+        ScriptedLearner two = server.elected().learner(2).ofOursWithHeartbeats().synchronizes(1, 1, Zxid.ZERO);
+        ScriptedLearner one = server.learner(1).ofOursWithHeartbeats().synchronizes(1, 1, Zxid.ZERO);
+        two.forwards(BASE, 0, new Request.CreateSession(100 * TIMEOUT_MILLIS));
+        Bytes data = Bytes.wrap(new byte[600_000]);
+        for (int i = 1; i <= 20; i++) {
+            two.forwards(BASE, i, new Request.Create(OpCode.CREATE, "/" + i, data, Acl.OPEN, 1, -1));
+            one.ack(server.status().lastLogged());
+            two.ack(server.status().lastLogged());
+        }
+        Zxid before = server.status().lastLogged();
+        Runnable beat = () -> {
+            server.afterMillis(10);
+            one.echoesLast();
+            two.echoesLast();
+        };
+
+        beat.run();
+        assertThat(timeoutOf(one)).isLessThanOrEqualTo(80);
+
+        two.forwards(BASE, 21, new Request.CloseSession());
+        int announcedMillis = 0;
+        for (int i = 0; i < 20 && server.status().lastLogged().equals(before); i++) {
+            announcedMillis = timeoutOf(one);
+            beat.run();
+        }
+        assertThat(announcedMillis).isGreaterThan(80);
+        one.ack(server.status().lastLogged());
+        two.ack(server.status().lastLogged());
+        assertThat(server.peer().tree().ephemeralCount()).isZero();
+
+        for (int i = 0; i < 200; i++) {
+            beat.run();
+        }
+        assertThat(timeoutOf(one)).isLessThanOrEqualTo(80);
+    }
+
+    private static int timeoutOf(ScriptedLearner learner) {
+        List<QuorumPacket> beats = learner.packets(PacketType.PING).stream()
+                .filter(ping -> ping.data() != null)
+                .toList();
+        return Heartbeat.decode(beats.get(beats.size() - 1).data()).silenceLimitMillis();
     }
 
     @Test

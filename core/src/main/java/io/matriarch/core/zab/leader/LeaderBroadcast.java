@@ -94,7 +94,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 Zxid.of(discovery.epoch(), 0));
         this.pressure = new ReplicationPressure(zab, links);
         this.throttle = new WriteThrottle(zab, links, pressure);
-        this.closes = new SessionCloses(zab.history(), proposer);
+        this.closes = new SessionCloses(zab, proposer);
         this.requests = new LeaderRequests(
                 zab.self(), zab.clientService(), zab.clock(), sessions, proposer, throttle, closes, confirmed);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);

@@ -1,6 +1,7 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Zxid;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,9 +17,16 @@ final class SessionCloses {
     /** A round ends when its sessions own ephemeral znodes of this size, or less if the buffers are small. */
     private static final int ROUND_BYTES = 1 << 20;
 
+    /** The deletion of this much takes about a millisecond on a busy machine. */
+    private static final int BYTES_PER_MILLI = 30 << 10;
+
+    /** A longer closeSession could make the servers give up on each other. */
+    private static final int LONG_MILLIS = 500;
+
     private record Close(
             long sessionId, long heapBytes, @Nullable LearnerLink origin, Runnable proposal) {}
 
+    private final ZabContext zab;
     private final History history;
     private final Proposer proposer;
     private final Map<Long, Close> bySession = new HashMap<>();
@@ -27,9 +35,12 @@ final class SessionCloses {
 
     private long roundBytes;
     private Zxid roundEnd = Zxid.ZERO;
+    private @Nullable Close announced;
+    private long announcedUntilNanos;
 
-    SessionCloses(History history, Proposer proposer) {
-        this.history = history;
+    SessionCloses(ZabContext zab, Proposer proposer) {
+        this.zab = zab;
+        this.history = zab.history();
         this.proposer = proposer;
     }
 
@@ -39,7 +50,7 @@ final class SessionCloses {
         Close close = new Close(sessionId, history.tree().ephemeralHeapBytes(sessionId), origin, proposal);
         if (close.heapBytes == 0) {
             proposal.run();
-        } else if (waiting.isEmpty() && hasRoom()) {
+        } else if (waiting.isEmpty() && hasRoom() && isReady(close)) {
             propose(close);
         } else {
             bySession.put(sessionId, close);
@@ -56,9 +67,9 @@ final class SessionCloses {
         }
     }
 
-    /** Starts the next round if the previous one is committed. */
+    /** Starts the next round if the previous one is committed. Called after each step; heartbeats cause one at least every 50 ms. */
     void advance() {
-        while (!isEmpty() && hasRoom()) {
+        while (!isEmpty() && hasRoom() && isReady(waiting.first())) {
             proposeNow(waiting.first().sessionId);
         }
     }
@@ -68,6 +79,20 @@ final class SessionCloses {
             roundBytes = 0;
         }
         return roundBytes < Math.min(ROUND_BYTES, history.buffers().shareBytes() / 2);
+    }
+
+    /** A long closeSession waits until heartbeats with a longer timeout have reached the followers. */
+    private boolean isReady(Close close) {
+        long millis = close.heapBytes / BYTES_PER_MILLI;
+        if (millis < LONG_MILLIS || !zab.limits().heartbeat().isEnabled()) {
+            return true;
+        }
+        if (!close.equals(announced)) {
+            announced = close;
+            announcedUntilNanos = zab.now().plusMillis(2 * LinkHeartbeats.intervalMillis(zab.limits()));
+            zab.lateness().expectPause(millis);
+        }
+        return zab.now().isAtOrAfter(announcedUntilNanos);
     }
 
     private void propose(Close close) {

@@ -29,6 +29,8 @@ public final class TimerLateness {
     private final StepClock clock;
     private final TypicalDelay late = new TypicalDelay();
     private long deadlineNanos = Long.MAX_VALUE;
+    private int pauseMillis;
+    private long pauseEndNanos;
 
     TimerLateness(Limits limits, StepClock clock) {
         this.limits = limits;
@@ -58,9 +60,16 @@ public final class TimerLateness {
         return (int) Math.min(limits.syncMillis(), Now.millis(late.nanos()));
     }
 
-    /** The extra time to allow other servers; 0 if this server is not overloaded. */
+    /** Adds a transaction that will block every server to the allowance, for as long as the leader and then a follower may need. */
+    public void expectPause(long millis) {
+        pauseMillis = (int) Math.min(limits.syncMillis(), millis);
+        pauseEndNanos = clock.now().plusMillis(limits.heartbeat().maxMillis() + 2L * pauseMillis);
+    }
+
+    /** The extra time to allow other servers; 0 if this server is not overloaded and expects no pause. */
     public int allowanceMillis() {
-        boolean isLate = usualMillis() > STALL_MILLIS;
-        return isLate ? Math.min(limits.syncMillis(), MARGIN * usualMillis()) : 0;
+        int lateMillis = usualMillis() > STALL_MILLIS ? MARGIN * usualMillis() : 0;
+        boolean isPausing = pauseMillis > 0 && !clock.now().isAtOrAfter(pauseEndNanos);
+        return Math.min(limits.syncMillis(), lateMillis + (isPausing ? pauseMillis : 0));
     }
 }
