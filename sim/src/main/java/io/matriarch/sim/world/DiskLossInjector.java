@@ -99,11 +99,15 @@ final class DiskLossInjector {
         return host.isMatriarch() && world.plan().quorums().isQuorum(voter -> voter != host.sid());
     }
 
+    /** A reconfiguration can promote an observer that has never started. With the wiped server, it would be a majority without data. */
+    private boolean mayVote(SimHost host) {
+        return host.sid() <= world.plan().voters() || world.plan().isReconfigurable();
+    }
+
     private boolean isAllowed(SimHost host) {
         return world.hosts().stream()
                 .allMatch(each -> !each.checks().isDiskNew()
-                        && (each.sid() > world.plan().voters()
-                                || world.observed().epochOf(each.sid()) > 0)
+                        && (!mayVote(each) || world.observed().epochOf(each.sid()) > 0)
                         && (each == host || each.serverChecks().knowsOf(host.sid())));
     }
 }
