@@ -9,6 +9,21 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 class NodeDigestTest {
+    @Test
+    void coversThePathAtEveryLength() {
+        NodeDigest digest = new NodeDigest();
+        for (int length = 1; length < 5_000; length++) {
+            String path = "/" + "n".repeat(length);
+            byte[] data = new byte[length % 2 == 0 ? 10 : 3_000];
+            CRC32 expected = new CRC32();
+            expected.update(Bytes.utf8(path).toByteArray());
+            expected.update(data);
+            expected.update(new byte[60]);
+            NodeRecord node = new NodeRecord(path, Bytes.wrap(data), -1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+            assertThat(digest.of(node)).as("a name of %d bytes", length).isEqualTo(expected.getValue());
+        }
+    }
+
     /** Short data are gathered with the rest, and long ones are not. */
     @Test
     void isTheChecksumOfPathDataAndFields_atEveryLength() {
