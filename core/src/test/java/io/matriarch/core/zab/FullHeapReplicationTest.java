@@ -98,7 +98,7 @@ class FullHeapReplicationTest {
     }
 
     @Test
-    void r35_aBufferedMultiKeepsOnlyItsEncoding() {
+    void r35_aMultiCanBePacked_andIsAppliedAfterItWasBuffered() {
         MultiTxn multi = new MultiTxn(List.of(new SubTxn(OpCode.DELETE, new DeleteTxn(path(z(1, 1))))));
         LogEntry entry = Entries.entry(WRITER, 1, z(1, 41), OpCode.MULTI, multi);
         assertThat(Proposal.decode(entry.zxid(), entry.payload()).packed().decoded())
