@@ -38,7 +38,7 @@ final class TransactionLog {
 
     private static final int SMALL_GROUP_BYTES = 16 << 10;
 
-    /** A buffer of this size is written, and so is a record, without a copy. The buffer is not in the heap ledger and must stay small. */
+    /** The buffer is flushed at this size, and larger records bypass it. It is not in the heap ledger and must stay small. */
     private static final int FLUSH_BYTES = 120 << 10;
 
     private final FileSystem files;

@@ -1,6 +1,7 @@
 package io.matriarch.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Bytes;
@@ -11,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The buffers of the log and of snapshots are not in the heap ledger, so they must not grow with the data. */
 class WriteBuffersTest {
@@ -22,9 +25,10 @@ class WriteBuffersTest {
     private final LargestBuffer files = new LargestBuffer();
     private final StorageLane lane = Histories.open(files);
 
-    /** Records the largest array that is written, except for those of the data itself. */
+    /** Records the largest array that is written, except for those of the data itself. Fails after {@code writesLeft} writes. */
     private static final class LargestBuffer extends ForwardingFileSystem {
         private int bytes;
+        private int writesLeft = Integer.MAX_VALUE;
 
         LargestBuffer() {
             super(new MemoryFileSystem());
@@ -35,6 +39,9 @@ class WriteBuffersTest {
             return new ForwardingFile(super.openForWriting(path)) {
                 @Override
                 public void write(long position, ByteBuffer source) throws IOException {
+                    if (writesLeft-- <= 0) {
+                        throw new IOException("the process was killed");
+                    }
                     boolean isData = Math.abs(source.capacity() - DATA_BYTES) < 1000;
                     bytes = Math.max(bytes, isData ? 0 : source.capacity());
                     super.write(position, source);
@@ -54,6 +61,25 @@ class WriteBuffersTest {
 
         assertThat(files.bytes).isBetween(1, MAX_BUFFER_BYTES - 1);
         assertThat(Histories.open(files).lastLogged()).isEqualTo(new Zxid(sizes.length));
+    }
+
+    /** A large record takes three writes: its prefix, its payload and its end mark. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aLargeRecordThatIsInterruptedIsDropped_andTheLogContinues(int completedWrites) {
+        lane.perform(Histories.append(1, Histories.entry(new Zxid(1), 1, DATA_BYTES)));
+        lane.force();
+        files.writesLeft = completedWrites;
+        Effect.Append second = Histories.append(2, Histories.entry(new Zxid(2), 1, DATA_BYTES / 4));
+        assertThatThrownBy(() -> lane.perform(second)).isInstanceOf(StorageException.class);
+        files.writesLeft = Integer.MAX_VALUE;
+
+        StorageLane restarted = Histories.open(files);
+        assertThat(restarted.lastLogged()).isEqualTo(new Zxid(1));
+        restarted.perform(second);
+        restarted.force();
+        restarted.close();
+        assertThat(Histories.open(files).lastLogged()).isEqualTo(new Zxid(2));
     }
 
     @Test
