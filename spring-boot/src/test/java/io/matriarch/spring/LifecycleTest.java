@@ -185,6 +185,29 @@ class LifecycleTest extends ApplicationFixture {
         assertThat(journal.entries()).containsExactly("entered", "returned", "closing", "destroyed");
     }
 
+    static class HangsOnSteppedDown {
+        @Autowired
+        Journal journal;
+
+        @EventListener
+        void on(CandidacyEvent.SteppedDown event) {
+            journal.hang();
+        }
+    }
+
+    @Test
+    void listenerThatHangs_delaysAGuardedShutdownOnlyUntilTheTimeout() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class, HangsOnSteppedDown.class, Resource.class)
+                        .properties("matriarch.candidate.shutdown-timeout=200ms"));
+        Guarded guarded = context.getBean(Guarded.class);
+
+        CompletableFuture<Void> closed = inThread(() -> guarded.run(context::close));
+
+        journal.await("destroyed");
+        closed.join();
+    }
+
     @Test
     void eventInProgress_endsBeforeOtherBeansStop() {
         ConfigurableApplicationContext context = runWithoutServers(SlowListener.class);
