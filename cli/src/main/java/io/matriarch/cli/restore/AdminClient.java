@@ -131,9 +131,6 @@ final class AdminClient {
     /** Describes a rejection together with its fix. */
     static String explained(Reply reply) {
         String problem = reply.toString();
-        if (reply.status() == 413 && problem.contains("--data-dir")) {
-            return problem;
-        }
         return problem
                 + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
