@@ -120,7 +120,7 @@ final class UploadedSnapshot {
             heapBytes += HeapEstimate.ofAcls(part);
             if (heapBytes > aclLimitBytes && heapBytes <= heapLimitBytes) {
                 throw new TooLargeException("The ACLs of the snapshot need more than the " + (aclLimitBytes >> 20)
-                        + " MB of heap that the current tree leaves. Delete znodes first.");
+                        + " MB of heap that the current tree leaves. Delete znodes first, or restore with --data-dir.");
             }
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
             for (NodeRecord node : nodes.nodes()) {
