@@ -170,6 +170,24 @@ class ElectionClausesTest {
         assertThat(newer.decidedFor()).isNull();
     }
 
+    /** Simulator seed 96000126. */
+    @Test
+    void election3_4_repliesFromBeforeAndAfterTheEpochChangedAgree() {
+        for (int followerEpoch = 0; followerEpoch <= 1; followerEpoch++) {
+            ElectionFixture five = new ElectionFixture(5, 5).looking(vote(5, 0, 0));
+            five.follows(1, vote(4, 0, followerEpoch), 1).follows(2, vote(4, 0, followerEpoch), 1);
+            five.leads(4, vote(4, 0, 1 - followerEpoch), 1);
+            assertThat(five.decidedFor()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void election3_4_followersFromAnotherElectionOfTheSameLeaderDoNotAgree() {
+        ElectionFixture five = new ElectionFixture(5, 5).looking(vote(5, 0, 0));
+        five.follows(1, vote(4, 0, 1), 1).follows(2, vote(4, 9, 1), 2).leads(4, vote(4, 0, 2), 2);
+        assertThat(five.decidedFor()).isNull();
+    }
+
     @Test
     void election4_5_wordsNamingUsFromAnotherRoundDoNotMakeUsLead() {
         ElectionFixture one = new ElectionFixture(1, 3).looking(vote(1, 0, 0));

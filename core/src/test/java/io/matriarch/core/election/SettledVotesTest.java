@@ -21,12 +21,12 @@ class SettledVotesTest {
 
     @ParameterizedTest
     @CsvSource({"2, 2, 2, true", "2, 2, 1, false", "0, 2, 1, true", "2, 0, 1, true", "0, 0, 1, false"})
-    void aFollowerMustReportTheLeadersEpochUnlessExactlyOneOfThemRuns34(
+    void aFollowerFromAnotherRoundMustReportTheLeadersEpochUnlessExactlyOneOfThemRuns34(
             int leaderVersion, int followerVersion, long followerEpoch, boolean isJoined) {
         ElectionFixture one = new ElectionFixture(1, 5).looking(ONE);
         one.receives(5, ElectionFixture.notification(PeerState.LEADING, vote(5, 9, 2), 7, leaderVersion));
         one.receives(
-                2, ElectionFixture.notification(PeerState.FOLLOWING, vote(5, 9, followerEpoch), 7, followerVersion));
+                2, ElectionFixture.notification(PeerState.FOLLOWING, vote(5, 9, followerEpoch), 6, followerVersion));
         assertThat(one.decidedFor() != null).isEqualTo(isJoined);
     }
 
