@@ -9,6 +9,7 @@ import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.tls.Extension;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +55,11 @@ class ClientTlsChangesMatrix {
                 .withSetting("client.certReload", "true"));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
-        String before = shownOn(port);
+        // ZooKeeper opens its secure port after the plaintext port has started to serve.
+        String before = await("the secure port")
+                .atMost(BOUND)
+                .ignoreException(ConnectException.class)
+                .until(() -> shownOn(port), shown -> true);
         try (Writer writer = new Writer("127.0.0.1:" + port, alice, "/written", REST)) {
             certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
             await("another certificate").atMost(BOUND).until(() -> !shownOn(port)
