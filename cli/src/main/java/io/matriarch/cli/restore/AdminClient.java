@@ -131,13 +131,15 @@ final class AdminClient {
     /** Describes a rejection together with its fix. */
     static String explained(Reply reply) {
         String problem = reply.toString();
+        if (reply.status() == 413) {
+            return problem; // the fix depends on the limit, so the server names it
+        }
         return problem
                 + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
                     case 401, 403 ->
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
-                    case 413 -> "Raise the servers' -Xmx, or restore with --data-dir.";
                     case 429 ->
                         "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later.";
                     case 503 -> "Check admin.snapshot.enabled and admin.restore.enabled, or restore with --data-dir.";
