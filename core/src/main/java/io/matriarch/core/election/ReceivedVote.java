@@ -23,8 +23,10 @@ record ReceivedVote(PeerState state, Vote vote, long round, int version, boolean
             return vote.equals(leaderVote.vote) && round == leaderVote.round;
         }
         boolean isExactlyOneOld = (version == 0) != (leaderVote.version == 0);
-        // Deviation: each server raises the epoch in its reply at a different time, so the replies about one election can differ.
-        // ZooKeeper then waits for its next resend. Joining is tentative (ELECTION-F6), so accepting them cannot affect safety.
+        // Deviation: each server raises the epoch in its reply at a different time, so the replies about one election
+        // can differ.
+        // ZooKeeper then waits for its next resend. Joining is tentative (ELECTION-F6), so accepting them cannot affect
+        // safety.
         boolean isSameElection = round == leaderVote.round && vote.zxid().equals(leaderVote.vote.zxid());
         return vote.leader().equals(leaderVote.vote.leader())
                 && (isExactlyOneOld || isSameElection || vote.peerEpoch() == leaderVote.vote.peerEpoch());

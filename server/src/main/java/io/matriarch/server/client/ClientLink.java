@@ -67,6 +67,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private Phase phase = Phase.FIRST_BYTES;
     private @Nullable LinkId id;
     private boolean isPausedByCore;
+    private boolean isFastSender;
     /** When the connection was accepted, or when the server shut down its output. */
     private long sinceNanos;
 
@@ -395,6 +396,21 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         @Override
         public int timeoutMillis() {
             return timeoutMillis;
+        }
+
+        @Override
+        public boolean isFastSender() {
+            return isFastSender;
+        }
+
+        @Override
+        public void setFastSender(boolean isFast) {
+            isFastSender = isFast;
+        }
+
+        @Override
+        public void reportDelay(String description) {
+            port.warn(ClientWarnings.Kind.DELAYED, "Delaying " + describe() + ": " + description + ".");
         }
 
         @Override

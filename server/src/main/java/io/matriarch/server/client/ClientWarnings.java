@@ -25,6 +25,8 @@ final class ClientWarnings {
         TOO_LARGE,
         /** A connection that is closed to free memory. */
         MEMORY,
+        /** A request that waits for memory. */
+        DELAYED,
         NOT_AUTHENTICATED,
         NOT_READING
     }

@@ -220,6 +220,15 @@ final class RequestMemory {
             return wanted != null;
         }
 
+        boolean isQueued() {
+            return ticket != null;
+        }
+
+        /** Moves the queued request to the front of its lane. */
+        void promote() {
+            laneOf(Objects.requireNonNull(wanted)).queue.promote(Objects.requireNonNull(ticket));
+        }
+
         long heldBytes() {
             return heldBytes + parkedFrameBytes;
         }
@@ -269,6 +278,10 @@ final class RequestMemory {
         /** Whether other connections wait for the lane that this one uses. */
         boolean delaysOthers() {
             return !oldestPool().queue.isEmpty();
+        }
+
+        boolean delaysPromotedRequest() {
+            return oldestPool().queue.hasPromoted();
         }
 
         boolean isParked() {

@@ -34,6 +34,9 @@ final class RequestReader implements RequestMemory.Owner {
     private long receivedBytes;
     private long deliveredFrames;
 
+    /** Whether {@link SlowRequests} has found the current request slow. */
+    private boolean isSlow;
+
     /** The input that a waiting connection could not refuse, because TLS decrypts whole records. It is kept outside the heap. */
     private @Nullable ByteBuf overflow;
 
@@ -60,6 +63,14 @@ final class RequestReader implements RequestMemory.Owner {
         boolean isPaused();
 
         int timeoutMillis();
+
+        /** Whether the last large request arrived quickly. The connection stores this, because it outlives its reader. */
+        boolean isFastSender();
+
+        void setFastSender(boolean isFast);
+
+        /** Logs that a request has waited long for memory. */
+        void reportDelay(String description);
 
         void evict(String reason);
     }
@@ -129,6 +140,10 @@ final class RequestReader implements RequestMemory.Owner {
             if (complete == null) {
                 return;
             }
+            if (complete.length() > RequestMemory.MEDIUM_FRAME_BYTES) {
+                connection.setFastSender(!isSlow);
+            }
+            isSlow = false;
             current = null;
             frame = null;
             deliveredFrames++;
@@ -200,6 +215,16 @@ final class RequestReader implements RequestMemory.Owner {
     @Nullable
     RequestSize incomplete() {
         return account.isWaiting() ? null : current;
+    }
+
+    /** The request that waits in the queue of a lane, if any. */
+    @Nullable
+    RequestSize queued() {
+        return account.isQueued() ? current : null;
+    }
+
+    void markSlow() {
+        isSlow = true;
     }
 
     long receivedBytes() {

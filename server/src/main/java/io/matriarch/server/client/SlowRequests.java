@@ -3,6 +3,7 @@ package io.matriarch.server.client;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Queue;
 
@@ -27,6 +28,11 @@ final class SlowRequests {
 
     private static final int LARGE_LANE_MILLIS = 5000;
 
+    /** While slow senders hold memory, a fast sender passes them after this wait. They then have {@link #STALL_MILLIS} to finish. */
+    private static final int PROMOTION_MILLIS = 250;
+
+    private static final int REPORTED_WAIT_MILLIS = 2000;
+
     private final RequestMemory memory;
     private final Runnable scheduleScan;
     private final Map<RequestReader, Progress> watched = new LinkedHashMap<>();
@@ -39,6 +45,7 @@ final class SlowRequests {
         long markBytes;
         int slowMillis;
         int stalledMillis;
+        int queuedMillis;
 
         /** The time until the next keep-alive. */
         int aliveMillis;
@@ -52,7 +59,13 @@ final class SlowRequests {
             return reader.incomplete() != null && (reader.account.hasSingleRequest() || !reader.account.isInLane());
         }
 
+        boolean isSlowSender() {
+            return isSending() && slowMillis >= LANE_MILLIS;
+        }
+
         void update() {
+            boolean isSameWait = reader.queued() != null && frames == reader.deliveredFrames();
+            queuedMillis = isSameWait ? queuedMillis + SCAN_MILLIS : 0;
             RequestSize incomplete = isSending() ? reader.incomplete() : null;
             boolean isSlow = incomplete != null && !reader.connection.isPaused();
             if (isSlow ? frames != reader.deliveredFrames() : !reader.isOutputBlocked()) {
@@ -63,6 +76,9 @@ final class SlowRequests {
             }
             slowMillis += SCAN_MILLIS;
             stalledMillis += SCAN_MILLIS;
+            if (isSlowSender()) {
+                reader.markSlow();
+            }
             if (incomplete != null
                     && (reader.receivedBytes() - markBytes) * reader.connection.timeoutMillis() / senderStallMillis
                             >= incomplete.frameBytes()) {
@@ -96,7 +112,8 @@ final class SlowRequests {
             RequestSize incomplete = reader.incomplete();
             boolean isLarge =
                     incomplete != null && isSending() && incomplete.frameBytes() > RequestMemory.MEDIUM_FRAME_BYTES;
-            return isStalled() || slowMillis >= (isLarge ? LARGE_LANE_MILLIS : LANE_MILLIS);
+            int largeMillis = reader.account.delaysPromotedRequest() ? STALL_MILLIS : LARGE_LANE_MILLIS;
+            return isStalled() || slowMillis >= (isLarge ? largeMillis : LANE_MILLIS);
         }
     }
 
@@ -126,6 +143,7 @@ final class SlowRequests {
                 stalledParked.add(each);
             }
         }
+        attendToQueued(all);
         while (memory.parkingBytes() < 0 && !stalledParked.isEmpty()) {
             evict(stalledParked.remove());
         }
@@ -142,6 +160,37 @@ final class SlowRequests {
         if (!all.isEmpty()) {
             scheduleScan.run();
         }
+    }
+
+    /** Lets fast senders pass slow ones, and reports long waits. */
+    private void attendToQueued(List<Progress> all) {
+        boolean hasSlowSenders = all.stream().anyMatch(Progress::isSlowSender);
+        String holders = null;
+        for (Progress each : all) {
+            RequestSize request = each.reader.queued();
+            if (request == null) {
+                continue;
+            }
+            if (hasSlowSenders && each.queuedMillis >= PROMOTION_MILLIS && each.reader.connection.isFastSender()) {
+                each.reader.account.promote();
+            }
+            if (each.queuedMillis == REPORTED_WAIT_MILLIS) {
+                holders = holders == null ? describeHolders(all) : holders;
+                each.reader.connection.reportDelay("its request of " + (request.frameBytes() >> 10)
+                        + " KB has waited for memory for " + each.queuedMillis + " ms; " + holders);
+            }
+        }
+    }
+
+    private String describeHolders(List<Progress> all) {
+        LongSummaryStatistics slow = all.stream()
+                .filter(each -> each.slowMillis > 0 && each.reader.account.heldBytes() > 0)
+                .mapToLong(each -> each.reader.account.heldBytes())
+                .summaryStatistics();
+        String cause = slow.getCount() == 0
+                ? "the requests of other clients are still in progress"
+                : slow.getCount() + " slow clients hold " + (slow.getSum() >> 10) + " KB";
+        return cause + "; the limit for requests is " + (memory.limitBytes() >> 10) + " KB and grows with -Xmx";
     }
 
     private void reclaim(Progress slow, Queue<Progress> stalledParked) {

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 
 /**
  * A queue that serves the lightest, the newest and the oldest entry in rotation. Serving the oldest prevents starvation. The other two let
- * a quiet client pass any number of busy or stalled clients.
+ * a quiet client pass any number of busy or stalled clients. A promoted entry is served before all of these.
  */
 final class TurnQueue<T> {
     /** A place in the queue. */
@@ -14,6 +14,7 @@ final class TurnQueue<T> {
     private final TreeSet<Ticket<T>> byAge = new TreeSet<>(Comparator.<Ticket<T>>comparingLong(Ticket::number));
     private final TreeSet<Ticket<T>> byWeight = new TreeSet<>(
             Comparator.<Ticket<T>>comparingLong(Ticket::weight).thenComparingLong(ticket -> -ticket.number()));
+    private final TreeSet<Ticket<T>> promoted = new TreeSet<>(byAge.comparator());
     private long tickets;
     private int turn;
 
@@ -27,6 +28,15 @@ final class TurnQueue<T> {
     void remove(Ticket<T> ticket) {
         byAge.remove(ticket);
         byWeight.remove(ticket);
+        promoted.remove(ticket);
+    }
+
+    void promote(Ticket<T> ticket) {
+        promoted.add(ticket);
+    }
+
+    boolean hasPromoted() {
+        return !promoted.isEmpty();
     }
 
     boolean isEmpty() {
@@ -35,6 +45,9 @@ final class TurnQueue<T> {
 
     /** Returns the owner whose turn it is. The queue must not be empty. */
     T peek() {
+        if (hasPromoted()) {
+            return promoted.first().owner();
+        }
         return switch (turn) {
             case 0 -> byAge.first().owner();
             case 1 -> byWeight.first().owner();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated clients against the request memory of a 128 MB heap. One round is one scan. */
@@ -36,7 +37,9 @@ class RequestMemoryTest {
         int keepAlives;
         boolean isBlocked;
         boolean isEncrypted;
+        boolean isFastSender;
         String eviction = "";
+        final List<String> delays = new ArrayList<>();
 
         Client(byte[] request, int count) {
             this.request = request;
@@ -97,6 +100,21 @@ class RequestMemoryTest {
         @Override
         public int timeoutMillis() {
             return 30_000;
+        }
+
+        @Override
+        public boolean isFastSender() {
+            return isFastSender;
+        }
+
+        @Override
+        public void setFastSender(boolean isFast) {
+            isFastSender = isFast;
+        }
+
+        @Override
+        public void reportDelay(String description) {
+            delays.add(description);
         }
 
         @Override
@@ -167,6 +185,34 @@ class RequestMemoryTest {
         later.forEach(client -> client.unsentBytes += 10);
         run(SECOND);
         assertThat(later).allMatch(client -> client.answered == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 200, 300000, 1000", "80, 40, 300000, 3000", "96, 12, 1000000, 7500", "96, 300, 1000000, 2000"})
+    void aFastSenderOfLargeRequestsPassesSlowOnes(long treeMegabytes, int count, int frameBytes, int bytesPerRound) {
+        treeBytes = treeMegabytes << 20;
+        Client fast = connect(1, frameBytes, OpCode.SET_DATA, 1).get(0);
+        run(1);
+        List<Client> senders = connect(count, frameBytes, OpCode.SET_DATA, 100);
+        senders.forEach(client -> client.bytesPerRound = bytesPerRound);
+        for (int request = 2; request <= 20; request++) {
+            fast.unsentBytes = fast.request.length;
+            run(2 * SECOND);
+            assertThat(fast.answered).isEqualTo(request);
+        }
+        assertThat(senders).anyMatch(client -> client.answered > 0);
+    }
+
+    @Test
+    void slowSendersThatDelayOnlyEachOtherAreReportedAndStayConnected() {
+        List<Client> senders = connect(12, 1_000_000, OpCode.SET_DATA, 3);
+        senders.forEach(client -> client.bytesPerRound = 15_000);
+        run(60 * SECOND);
+
+        assertThat(senders).allMatch(client -> client.answered == 3);
+        assertThat(senders.stream().flatMap(client -> client.delays.stream()))
+                .isNotEmpty()
+                .allMatch(delay -> delay.contains("976 KB") && delay.contains("slow clients hold"));
     }
 
     @ParameterizedTest
