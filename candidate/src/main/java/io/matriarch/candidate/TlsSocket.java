@@ -132,6 +132,9 @@ public final class TlsSocket {
             return "no response to the TLS handshake within " + timeoutMillis + " ms";
         } catch (SSLException e) {
             return why(e);
+        } catch (SocketException e) {
+            return REFUSED + "it closed the connection during the handshake, as a port without TLS also does ("
+                    + e.getMessage() + ")";
         } catch (IOException e) {
             return e.getMessage();
         }

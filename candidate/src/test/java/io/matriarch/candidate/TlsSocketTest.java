@@ -8,12 +8,14 @@ import io.matriarch.harness.tls.TestIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,20 @@ class TlsSocketTest {
                 socket.getOutputStream().write(7);
                 assertThat(served.get()).isEqualTo(7);
             }
+        }
+    }
+
+    /** A server that rejects the certificate can close the connection while the client still writes its part of the handshake. */
+    @Test
+    void aResetDuringTheHandshakeIsExplained() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket server = new ServerSocket(0, 1, loopback);
+                Socket client = new Socket(loopback, server.getLocalPort())) {
+            try (Socket accepted = server.accept()) {
+                accepted.setSoLinger(true, 0);
+            }
+            assertThat(TlsSocket.whyNot(client, "127.0.0.1", new ZKClientConfig()))
+                    .contains("the server refuses TLS with this client", "without TLS");
         }
     }
 
