@@ -42,6 +42,12 @@ class Release34WritesMatrix {
         EnsembleProcess ensemble = Release34.start(
                 SERVERS, "writes", algorithm, List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE));
         ServerProcess ours = ensemble.server(2);
+        if (ours.status().orElseThrow().isLeader()) { // server 3 started too late to win
+            ours.kill();
+            ensemble.awaitServing(Release34.BOUND);
+            ours.start();
+            ensemble.awaitServing(Release34.BOUND);
+        }
         List<String> modes = new ArrayList<>();
         modes.add(ours.status().orElseThrow().mode());
         writeThrough(ours, "/follower");
