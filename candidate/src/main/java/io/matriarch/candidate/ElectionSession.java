@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -197,6 +198,20 @@ public final class ElectionSession implements AutoCloseable {
     /** As {@link #job(String, Schedule, ScheduledJob.Work)}, with options and with the fencing token for each run. */
     public ScheduledJob.Builder job(String path, Schedule schedule) {
         return new ScheduledJob.Builder(this, checked(path), Objects.requireNonNull(schedule, "schedule"));
+    }
+
+    /**
+     * Returns the last 50 runs of the job at {@code path}, oldest first, without taking part in it. The list is empty if there is no such
+     * job. Waits while the servers are unreachable.
+     *
+     * @throws IllegalStateException if the servers reject the request, the history is invalid or the session is closed
+     */
+    public List<JobRun> jobRuns(String path) throws InterruptedException {
+        try {
+            return new JobHistory(this, checked(path)).read(null).runs();
+        } catch (KeeperException e) {
+            throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
+        }
     }
 
     /** Returns a builder for a follower of the election under {@code path}. */

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +15,7 @@ import java.util.stream.Collectors;
  * @param due the scheduled time
  * @param begun the start time, by the clock of the instance
  * @param took the duration; zero unless the outcome is {@link Outcome#DONE} or {@link Outcome#FAILED}
- * @param instance the process and host that ran it
+ * @param instance the process and host that ran it, and any note in parentheses; see {@link #instanceName()} and {@link #exitCode()}
  */
 public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome, String instance) {
     /** The state of a run. */
@@ -21,7 +24,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
         RUNNING,
         /** The work returned while its instance was the leader. */
         DONE,
-        /** The work threw an exception. */
+        /** The work threw an exception, or returned an exit code other than 0. */
         FAILED,
         /** Abandoned: its instance died or lost the leadership. See {@link ScheduledJob.Builder#retryAbandoned}. */
         LEFT
@@ -30,6 +33,27 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
     private static final int FIELDS = 5;
     /** Follows the instance's name, because version 1 of the layout rejects an unknown outcome. */
     private static final String NOT_STARTED = " (not started)";
+
+    /** The notes follow the instance's name, so that earlier versions can read and keep them. */
+    private static final Pattern NOTE = Pattern.compile(" \\((?:exit (-?\\d{1,10})|not started)\\)$");
+
+    /** Returns the process and host that ran it, without a note. */
+    public String instanceName() {
+        return NOTE.matcher(instance).replaceFirst("");
+    }
+
+    /** Returns the result of a {@link ScheduledJob.ExitCodeWork} that has finished, and otherwise empty. */
+    public OptionalInt exitCode() {
+        Matcher note = NOTE.matcher(instance);
+        return note.find() && note.group(1) != null
+                ? OptionalInt.of((int) Long.parseLong(note.group(1)))
+                : OptionalInt.empty();
+    }
+
+    JobRun exited(int code, Duration after) {
+        return new JobRun(
+                due, begun, after, code == 0 ? Outcome.DONE : Outcome.FAILED, instance + " (exit " + code + ")");
+    }
 
     JobRun ended(Outcome how, Duration after) {
         return new JobRun(due, begun, after, how, instance);

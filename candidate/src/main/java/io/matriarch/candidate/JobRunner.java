@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final String instance;
     private final JobHistory history;
     private final JobPlanner planner;
-    private final ScheduledJob.FencedWork work;
+    private final Work work;
     private final InstantSource clock;
     private final Problems.Slot problem;
     private final JobMembership membership;
@@ -43,13 +44,13 @@ final class JobRunner implements CandidacyBuilder.Task {
     private boolean isStopping;
     private volatile @Nullable Thread runningThread;
 
+    /** The user's work, with its exit code if it has one. */
+    interface Work {
+        OptionalInt run(Instant due, Leadership leadership) throws Exception;
+    }
+
     JobRunner(
-            ElectionSession session,
-            String path,
-            String instance,
-            JobPlanner planner,
-            ScheduledJob.FencedWork work,
-            InstantSource clock) {
+            ElectionSession session, String path, String instance, JobPlanner planner, Work work, InstantSource clock) {
         this.session = session;
         this.path = path;
         this.instance = instance;
@@ -292,9 +293,10 @@ final class JobRunner implements CandidacyBuilder.Task {
         private JobRun perform(JobRun run) {
             long startNanos = System.nanoTime();
             Throwable failure = null;
+            OptionalInt exitCode = OptionalInt.empty();
             runningThread = Thread.currentThread();
             try {
-                work.run(run.due(), leadership);
+                exitCode = work.run(run.due(), leadership);
             } catch (Throwable e) { // an Error in user code too
                 failure = e;
             } finally {
@@ -318,7 +320,9 @@ final class JobRunner implements CandidacyBuilder.Task {
             if (failure != null) {
                 session.warn("A run of the job at " + path + " failed: " + failure);
             }
-            return run.ended(failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
+            return exitCode.isPresent()
+                    ? run.exited(exitCode.getAsInt(), took)
+                    : run.ended(failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
         }
 
         /** Keeps trying in the background. Waits briefly, so that the next leader usually finds the report when it starts. */

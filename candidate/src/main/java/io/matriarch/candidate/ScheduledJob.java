@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.zookeeper.KeeperException;
 
 /**
  * A job that runs on one of several instances, once for each scheduled time. The instances elect a leader, which records each run before
@@ -40,6 +40,13 @@ public final class ScheduledJob implements AutoCloseable {
         void run(Instant due, Leadership leadership) throws Exception;
     }
 
+    /** The work of one run that has an exit code, such as a process. */
+    @FunctionalInterface
+    public interface ExitCodeWork {
+        /** As {@link FencedWork#run}. The result is recorded with the run, which has failed unless it is 0. */
+        int run(Instant due, Leadership leadership) throws Exception;
+    }
+
     /** The policy for scheduled times that passed while no instance led, or during a slow run. */
     public enum MissedRuns {
         /**
@@ -58,7 +65,7 @@ public final class ScheduledJob implements AutoCloseable {
         NONE
     }
 
-    private ScheduledJob(Builder builder, FencedWork work) {
+    private ScheduledJob(Builder builder, JobRunner.Work work) {
         session = builder.session;
         path = builder.path;
         String instance = "process " + ProcessHandle.current().pid() + " on " + ConnectString.ownHost();
@@ -84,11 +91,7 @@ public final class ScheduledJob implements AutoCloseable {
      * @throws IllegalStateException if the servers reject the request or the session is closed
      */
     public List<JobRun> runs() throws InterruptedException {
-        try {
-            return new JobHistory(session, path).read(null).runs();
-        } catch (KeeperException e) {
-            throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
-        }
+        return session.jobRuns(path);
     }
 
     /** As {@link #close(Duration)}, with the session timeout. */
@@ -170,7 +173,17 @@ public final class ScheduledJob implements AutoCloseable {
          * @throws IllegalStateException if the session is closed
          */
         public ScheduledJob start(FencedWork work) {
-            return new ScheduledJob(this, Objects.requireNonNull(work, "work"));
+            Objects.requireNonNull(work, "work");
+            return new ScheduledJob(this, (due, leadership) -> {
+                work.run(due, leadership);
+                return OptionalInt.empty();
+            });
+        }
+
+        /** As {@link #start}, and records the {@linkplain JobRun#exitCode() exit code} of each run. */
+        public ScheduledJob startWithExitCode(ExitCodeWork work) {
+            Objects.requireNonNull(work, "work");
+            return new ScheduledJob(this, (due, leadership) -> OptionalInt.of(work.run(due, leadership)));
         }
     }
 }
