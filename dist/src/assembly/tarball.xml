@@ -15,6 +15,8 @@
       <includes>
         <include>LICENSE</include><include>README.md</include><include>CHANGELOG.md</include><include>docs/**</include><include>conf/zoo.cfg</include>
         <include>monitoring/*.yml</include><include>monitoring/*.json</include>
+        <include>examples/python/*.py</include><include>examples/go/*.go</include><include>examples/go/go.mod</include>
+        <include>examples/node/*.js</include><include>examples/kubernetes/*.yaml</include>
       </includes>
     </fileSet>
     <fileSet><directory>src/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>

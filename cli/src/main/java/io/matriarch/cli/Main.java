@@ -18,6 +18,7 @@ import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.recover.RecoverCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.shell.ShellCommand;
+import io.matriarch.cli.sidecar.SidecarCommand;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.cli.witness.WitnessCommand;
@@ -62,6 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ExplainCommand.class,
             ConsoleCommand.class,
             ElectCommand.class,
+            SidecarCommand.class,
             LeaderCommand.class,
             WitnessCommand.class,
             BackupCommand.class,

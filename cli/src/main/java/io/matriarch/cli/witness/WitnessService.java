@@ -3,6 +3,7 @@ package io.matriarch.cli.witness;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.cli.contact.SocketFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -14,7 +15,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -65,16 +65,7 @@ final class WitnessService implements AutoCloseable {
      */
     static WitnessService start(Path path, ClientAccess access, List<Address> servers, Consumer<String> words)
             throws IOException {
-        UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
-        if (Files.exists(path)) {
-            if (!Files.readAttributes(path, BasicFileAttributes.class).isOther()) {
-                throw new IOException("the path exists and is not a socket");
-            }
-            if (isServed(address)) {
-                throw new IOException("another witness is already listening on it");
-            }
-            Files.delete(path); // a stale socket of a killed witness
-        }
+        UnixDomainSocketAddress address = SocketFile.claim(path, "witness");
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             socket.bind(address);
@@ -87,14 +78,6 @@ final class WitnessService implements AutoCloseable {
         WitnessService service = new WitnessService(path, socket, access, servers, words);
         service.threads.execute(service::accept);
         return service;
-    }
-
-    private static boolean isServed(UnixDomainSocketAddress address) {
-        try (SocketChannel probe = SocketChannel.open(address)) {
-            return probe.isConnected();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private void accept() {

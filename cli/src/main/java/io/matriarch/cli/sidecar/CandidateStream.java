@@ -1,0 +1,216 @@
+package io.matriarch.cli.sidecar;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.candidate.Candidacy;
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.ElectionFollower;
+import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Member;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The candidacy of one connected service, and the lines that report it. Runs on the connection's event loop.
+ *
+ * <p>A lease is reported as a time on the service's clock. If a reading c of that clock arrived at time s, the service's clock showed at
+ * least c then. A lease that ends at time e therefore lasts at least until it shows c + (e - s), however long the reading or the line was
+ * delayed. The znode is kept until e, unless the service closes the connection. The sidecar closes it only after e.
+ */
+final class CandidateStream {
+    private static final int LINES_PER_SILENCE = 4;
+
+    private final Channel channel;
+    private final StreamRequest request;
+    private final boolean hasHeartbeats;
+    private final long silenceNanos;
+    private final LeasePromise promise = new LeasePromise();
+    private final Candidacy candidacy;
+    private final @Nullable ElectionFollower follower;
+
+    private long clockMillis;
+    private long clockReceivedNanos;
+
+    /** The last sign of life. No lease reaches beyond {@link #silenceNanos} after it, so a silent service can be replaced then. */
+    private long heardNanos;
+
+    private boolean isWaiting;
+    private boolean isSuspended;
+    private boolean hasEnded;
+    private @Nullable Member leader;
+    private @Nullable Future<?> timer;
+
+    /**
+     * Joins the election. The caller sends the response's head, and then calls {@link #report}.
+     *
+     * @param hasHeartbeats whether the service answers each line with a reading of its clock
+     * @param silence the time after which a service that stops answering leaves the election
+     * @throws IllegalArgumentException if the request is invalid
+     */
+    CandidateStream(
+            Channel channel, ElectionSession session, StreamRequest request, boolean hasHeartbeats, Duration silence) {
+        this.channel = channel;
+        this.request = request;
+        this.hasHeartbeats = hasHeartbeats;
+        this.silenceNanos = silence.toNanos();
+        this.clockMillis = request.clockMillis();
+        this.clockReceivedNanos = System.nanoTime();
+        this.heardNanos = clockReceivedNanos;
+        this.candidacy = session.candidacy(request.path())
+                .layout(request.layout())
+                .priority(request.priority())
+                .content(request.data())
+                .listener(this::listen)
+                .start();
+        this.follower = request.isLock()
+                ? null
+                : session.follow(request.path())
+                        .listener(first -> channel.eventLoop().execute(() -> {
+                            leader = first.orElse(null);
+                            report();
+                        }))
+                        .start();
+    }
+
+    /** Runs on a thread of the library, which deletes the znode only after this method has returned. */
+    private void listen(CandidacyEvent event) {
+        if (channel.isOpen()) {
+            channel.eventLoop().execute(() -> handle(event));
+        }
+        if (event instanceof CandidacyEvent.SteppedDown) {
+            promise.awaitEnd();
+        }
+    }
+
+    private void handle(CandidacyEvent event) {
+        if (event instanceof CandidacyEvent.SteppedDown down && request.isLock()) {
+            end("lost", isSuspended ? "no heartbeat arrived in time" : down.reason());
+        } else if (event instanceof CandidacyEvent.Waiting && !request.waits()) {
+            end("busy", "another candidate is ahead");
+        } else if (event instanceof CandidacyEvent.Waiting) {
+            isWaiting = true;
+            report();
+        } else if (event instanceof CandidacyEvent.Leading
+                || event instanceof CandidacyEvent.SteppedDown
+                || event instanceof CandidacyEvent.SessionLost) {
+            isWaiting = false;
+            report();
+        }
+    }
+
+    void heartbeat(long readingMillis) {
+        clockMillis = readingMillis;
+        clockReceivedNanos = System.nanoTime();
+        heard();
+    }
+
+    private void heard() {
+        heardNanos = System.nanoTime();
+        if (isSuspended && !hasEnded) {
+            isSuspended = false;
+            candidacy.resign(); // ends the pause
+        }
+    }
+
+    /** Sends the current state, and schedules the next line. */
+    void report() {
+        if (hasEnded) {
+            return;
+        }
+        if (!hasHeartbeats && channel.isWritable()) {
+            heard();
+        }
+        long nowNanos = System.nanoTime();
+        long leftNanos = heardNanos + silenceNanos - nowNanos;
+        if (leftNanos <= 0 && !isSuspended) {
+            isSuspended = true;
+            isWaiting = false;
+            candidacy.resign(ChronoUnit.FOREVER.getDuration());
+        }
+        Leadership leadership = isSuspended ? null : candidacy.leadership().orElse(null);
+        Duration lease = leadership == null ? Duration.ZERO : promise.extend(leadership, Duration.ofNanos(leftNanos));
+        long intervalNanos = silenceNanos / LINES_PER_SILENCE;
+        ObjectNode line;
+        if (leadership == null || lease.isZero()) {
+            line = line(isSuspended ? "suspended" : isWaiting ? "waiting" : "joining");
+        } else {
+            long validMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - clockReceivedNanos + lease.toNanos());
+            line = line("leading")
+                    .put("validUntil", clockMillis + validMillis)
+                    .put("fencingToken", Long.toString(leadership.fencingToken()))
+                    .put("term", leadership.term());
+            // The servers may have granted a shorter session timeout. The difference is a quarter of it.
+            intervalNanos = Math.min(
+                    intervalNanos,
+                    leadership.timeToStop().minus(leadership.remaining()).toNanos() / 2);
+        }
+        if (leader != null) {
+            line.putObject("leader")
+                    .put("term", leader.sequence())
+                    .put("data", new String(leader.content(), StandardCharsets.UTF_8));
+        }
+        candidacy.problems().stream().findFirst().ifPresent(problem -> line.put("problem", problem.message()));
+        if (channel.isWritable()) {
+            send(line);
+        }
+        schedule(this::report, intervalNanos);
+    }
+
+    /** Sends the last line and leaves the election. The connection is closed when the last reported lease has expired. */
+    void end(String state, String reason) {
+        if (!hasEnded) {
+            send(line(state).put("reason", reason));
+            leave();
+            schedule(this::disconnect, promise.remainingNanos());
+        }
+    }
+
+    private void disconnect() {
+        var unused = channel.close();
+    }
+
+    /** Releases the znode at once. Either the service has closed the connection, or its lease has expired. */
+    void closed() {
+        promise.waive();
+        cancelTimer();
+        if (!hasEnded) {
+            leave();
+        }
+    }
+
+    private void leave() {
+        hasEnded = true;
+        var unused = candidacy.closeAsync();
+        if (follower != null) {
+            follower.close();
+        }
+    }
+
+    private static ObjectNode line(String state) {
+        return JsonNodeFactory.instance.objectNode().put("state", state);
+    }
+
+    private void send(ObjectNode line) {
+        var unused = channel.writeAndFlush(
+                new DefaultHttpContent(Unpooled.wrappedBuffer((line + "\n").getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private void schedule(Runnable task, long nanos) {
+        cancelTimer();
+        timer = channel.eventLoop().schedule(task, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.matriarch.cli.sidecar;
+
+import io.matriarch.candidate.ElectionSession;
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.option.TimeSpan;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code matriarch sidecar}: serves elections and locks to the services of one host or pod. */
+@Command(
+        name = "sidecar",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Serve elections and locks to local services in any language.%n",
+            "A service is a candidate while its request to /election?path=PATH or /lock?path=PATH is open. It receives"
+                    + " a JSON line for each change and renewal, with a fencing token and the end of its lease on its own"
+                    + " clock. Closing the connection resigns. A lease that was reported is never cut short, however"
+                    + " this process ends. See docs/other-languages.md.%n",
+            "Exit status: 143 after SIGTERM; 2 for invalid arguments."
+        },
+        optionListHeading = "%nOptions:%n",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  matriarch sidecar --servers zk1:2181,zk2:2181",
+            "  matriarch sidecar --servers zk1:2181 --listen /run/billing/sidecar.sock",
+            "  curl -N 'http://127.0.0.1:2190/election?path=/billing'",
+        })
+public final class SidecarCommand implements Callable<Integer> {
+    private static final String DEFAULT_SERVERS = "127.0.0.1:2181";
+    private static final long MIN_TIMEOUT_MILLIS = 1000;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ConnectionOptions connection =
+            new ConnectionOptions("A /CHROOT may follow. Default: " + DEFAULT_SERVERS + ".");
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "A loopback HOST:PORT, or the path of a Unix socket. Default: 127.0.0.1:2190.")
+    private String listen = "127.0.0.1:2190";
+
+    @Option(
+            names = "--session-timeout",
+            paramLabel = "TIME",
+            defaultValue = "10s",
+            converter = TimeSpan.class,
+            description = "Other hosts take over if this sidecar is unreachable for this long. A lease lasts half as"
+                    + " long. Default: 10s.")
+    private long sessionTimeoutMillis;
+
+    @Option(
+            names = "--max-connections",
+            paramLabel = "N",
+            description = "Reject requests beyond this many open ones. Default: 1000.")
+    private int maxConnections = 1000;
+
+    @Option(
+            names = "--rejoin-after-data-loss",
+            description = "Rejoin elections after the servers have lost their data, although fencing tokens then start"
+                    + " again. Default: report the loss and stay out.")
+    private boolean mayRejoin;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (System.getProperty("matriarch.log.level") == null) {
+            System.setProperty("matriarch.log.level", "OFF");
+        }
+        if (maxConnections < 1) {
+            throw usageError("Invalid --max-connections " + maxConnections + ": expected 1 or more.");
+        }
+        SocketAddress address = address();
+        ElectionSession session = session();
+        SidecarServer server;
+        try {
+            server = new SidecarServer(address, session, Duration.ofMillis(sessionTimeoutMillis / 2), maxConnections);
+        } catch (IOException e) {
+            session.close();
+            throw usageError("cannot listen on " + listen + ": " + e.getMessage());
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            say("stopping when the leases of all services have ended");
+            server.close();
+            session.close();
+        }));
+        say("listening on " + server.address());
+        new CountDownLatch(1).await();
+        return ExitCode.OK;
+    }
+
+    private ElectionSession session() {
+        if (sessionTimeoutMillis < MIN_TIMEOUT_MILLIS) {
+            throw usageError("--session-timeout is too short: it must be 1s or more");
+        }
+        LeasePromise.disableLastWill();
+        try {
+            return connection
+                    .client()
+                    .access()
+                    .apply(ElectionSession.builder(connection.connectStringOr(DEFAULT_SERVERS)))
+                    .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
+                    .rejoinAfterDataLoss(mayRejoin)
+                    .onWarning(this::say)
+                    .start();
+        } catch (IllegalArgumentException e) {
+            throw usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private SocketAddress address() {
+        int colon = listen.lastIndexOf(':');
+        try {
+            if (listen.contains("/")) {
+                return UnixDomainSocketAddress.of(listen);
+            }
+            InetSocketAddress inet = new InetSocketAddress(
+                    colon <= 0 ? "127.0.0.1" : listen.substring(0, colon),
+                    Integer.parseInt(listen.substring(colon + 1)));
+            if (!inet.isUnresolved() && inet.getAddress().isLoopbackAddress()) {
+                return inet;
+            }
+        } catch (IllegalArgumentException e) {
+            // Reported below.
+        }
+        throw usageError("Invalid --listen '" + listen + "': expected a loopback HOST:PORT, or a socket path with a /."
+                + " A service must run on the same host, because its lease depends on the same clock.");
+    }
+
+    private ParameterException usageError(String what) {
+        return new ParameterException(spec.commandLine(), what);
+    }
+
+    private void say(String what) {
+        spec.commandLine().getErr().println("matriarch sidecar: " + what);
+    }
+}

@@ -1,0 +1,213 @@
+package io.matriarch.cli.sidecar;
+
+import static io.matriarch.cli.sidecar.StreamClient.clock;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.HeldLock;
+import io.matriarch.testkit.TestEnsemble;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The streaming API, with a real server and real sockets. */
+@Timeout(90)
+class SidecarServerTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    private final List<StreamClient> clients = new ArrayList<>();
+    private TestEnsemble ensemble;
+    private ElectionSession session;
+    private ElectionSession other;
+    private SidecarServer server;
+    private CompletableFuture<Void> stopped;
+
+    @BeforeEach
+    void start() throws IOException {
+        ensemble = TestEnsemble.start(1);
+        session = ElectionSession.builder(ensemble.connectString())
+                .sessionTimeout(TIMEOUT)
+                .start();
+        other = ElectionSession.builder(ensemble.connectString()).start();
+        server = new SidecarServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, TIMEOUT.dividedBy(2), 3);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (StreamClient client : clients) {
+            client.close();
+        }
+        stopSidecar().get();
+        other.close();
+        ensemble.close();
+    }
+
+    private CompletableFuture<Void> stopSidecar() {
+        if (stopped == null) {
+            Runnable closing = () -> {
+                server.close();
+                session.close();
+            };
+            stopped = CompletableFuture.runAsync(closing, task -> new Thread(task).start());
+        }
+        return stopped;
+    }
+
+    private StreamClient post(String target) throws IOException {
+        clients.add(StreamClient.post(server, target));
+        return clients.get(clients.size() - 1);
+    }
+
+    private StreamClient get(String target) throws IOException {
+        clients.add(new StreamClient(server, "GET " + target + " HTTP/1.1"));
+        return clients.get(clients.size() - 1);
+    }
+
+    /** Completes with the clock at the time when another candidate leads. */
+    private CompletableFuture<Long> successor() {
+        return other.candidacy("/e").start().nextLeadership().thenApply(leadership -> clock());
+    }
+
+    @Test
+    void closingTheConnectionHandsOver_andOtherElectionsContinue() throws Exception {
+        StreamClient first = post("/election?path=/e&data=a%22b;%0A%C3%BC");
+        long token = first.await("leading").get("fencingToken").asLong();
+        StreamClient unrelated = get("/election?path=/f");
+        long unrelatedToken = unrelated.await("leading").get("fencingToken").asLong();
+        StreamClient second = get("/election?path=/e");
+        JsonNode waiting = second.await("waiting");
+        while (!waiting.has("leader")) {
+            waiting = second.next();
+        }
+        assertThat(waiting.at("/leader/data").asText()).isEqualTo("a\"b;\nü");
+
+        first.close();
+        assertThat(second.await("leading").get("fencingToken").asLong()).isGreaterThan(token);
+        assertThat(unrelated.await("leading").get("fencingToken").asLong()).isEqualTo(unrelatedToken);
+    }
+
+    @Test
+    void aLeaseIsRenewedBeyondTheSessionTimeout() throws Exception {
+        StreamClient client = post("/election?path=/e");
+        JsonNode first = client.await("leading");
+        while (client.validUntil < first.get("validUntil").asLong() + TIMEOUT.toMillis()) {
+            client.heartbeat(Long.toString(clock()));
+            assertThat(client.await("leading").get("fencingToken")).isEqualTo(first.get("fencingToken"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stopping", "failed", "suspended"})
+    void theSuccessorLeadsOnlyAfterEveryReportedLease(String end) throws Exception {
+        StreamClient client = post("/election?path=/e");
+        client.await("leading");
+        CompletableFuture<Long> leadsAt = successor();
+        if (end.equals("stopping")) {
+            var unused = stopSidecar();
+        } else if (end.equals("failed")) {
+            client.heartbeat("noon");
+        }
+        // The client reads its buffered lines only afterward, like a paused service.
+        long handoverMillis = leadsAt.get();
+        while (!client.next().get("state").asText().equals(end)) {
+            assertThat(client.validUntil).isLessThanOrEqualTo(handoverMillis);
+        }
+        assertThat(client.validUntil).isLessThanOrEqualTo(handoverMillis);
+    }
+
+    @Test
+    void requestsBeyondTheLimitAreRejectedUntilOneEnds() throws Exception {
+        StreamClient first = get("/election?path=/e");
+        first.await("leading");
+        StreamClient second = get("/election?path=/e");
+        get("/election?path=/f");
+        StreamClient rejected = get("/election?path=/g");
+        assertThat(rejected.await("failed").get("reason").asText()).contains("--max-connections");
+        assertThat(rejected.next()).isNull();
+        first.close();
+        second.await("leading");
+        get("/election?path=/g").await("leading");
+    }
+
+    @Test
+    void aDelayedReadingOnlyShortensTheLease() throws Exception {
+        StreamClient client = post("/election?path=/e");
+        long first = client.await("leading").get("validUntil").asLong();
+        client.heartbeat(Long.toString(clock() - 3_600_000));
+        JsonNode update = client.next();
+        while (update.get("validUntil").asLong() >= first - 1000) {
+            update = client.next();
+        }
+        assertThat(update.get("validUntil").asLong()).isLessThan(clock());
+    }
+
+    @Test
+    void aSuspendedServiceRejoinsWithItsNextHeartbeat() throws Exception {
+        StreamClient client = post("/election?path=/e");
+        long token = client.await("leading").get("fencingToken").asLong();
+        while (!client.next().get("state").asText().equals("suspended")) {
+            assertThat(client.validUntil).isLessThanOrEqualTo(clock() + TIMEOUT.toMillis() / 2);
+        }
+        assertThat(client.await("leading").get("fencingToken").asLong()).isGreaterThan(token);
+    }
+
+    @Test
+    void aLockExcludesTheLibrarysLock_andEndsWithItsLease() throws Exception {
+        StreamClient waiter;
+        try (HeldLock held = other.lock("/l").acquire()) {
+            StreamClient refused = get("/lock?path=/l&wait=false");
+            refused.await("busy");
+            assertThat(refused.next()).isNull();
+            waiter = get("/lock?path=/l");
+            waiter.await("waiting");
+            assertThat(held.isHeld()).isTrue();
+        }
+        waiter.await("leading");
+        assertThat(other.readWriteLock("/l").readLock().tryAcquire(Duration.ZERO))
+                .isEmpty();
+
+        ensemble.kill(1);
+        assertThat(waiter.await("lost").get("reason").asText()).contains("not renewed");
+        assertThat(waiter.next()).isNull();
+        ensemble.restart(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "GET /leader                        |                        | 404 | /election",
+                "PUT /election?path=/e              |                        | 405 | POST",
+                "POST /election?path=/e             |                        | 400 | chunked",
+                "GET /election                      |                        | 400 | 'path'",
+                "GET /election?path=e               |                        | 400 | must start with /",
+                "GET /election?path=/e&path=/f      |                        | 400 | repeated",
+                "GET /election?path=/e&ttl=1        |                        | 400 | 'ttl'",
+                "GET /election?path=/e&layout=read  |                        | 400 | KAZOO",
+                "GET /election?path=/e&priority=-1  |                        | 400 | 9999",
+                "GET /election?path=/e&clock=1.5    |                        | 400 | milliseconds",
+                "GET /election?path=/%zz            |                        | 400 | zz",
+                "GET /election?path=/e              | Origin: http://a.test  | 403 | Origin",
+                "GET /election?path=/e              | Host: a.test           | 403 | localhost",
+            })
+    void anInvalidRequestIsExplained(String request, String header, String status, String fact) throws Exception {
+        try (StreamClient client =
+                new StreamClient(server, request + " HTTP/1.1" + (header == null ? "" : "\r\n" + header))) {
+            assertThat(client.status).contains(status);
+            assertThat(client.await("failed").get("reason").asText()).contains(fact);
+        }
+    }
+}

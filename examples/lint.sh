@@ -1,0 +1,44 @@
+#!/bin/sh
+# Runs the linter and the type checker of one language on its example: lint.sh python|go|node
+# Installs the checkers into target/lint. Exits with 77 if the language is missing or a checker cannot be installed.
+set -eu
+
+examples=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
+tools=$examples/../target/lint
+skip() {
+    echo "lint.sh: $1" >&2
+    exit 77
+}
+
+case ${1:-} in
+    python)
+        if [ ! -x "$tools/python/bin/mypy" ]; then
+            micromamba create -q -y -p "$tools/python" --override-channels -c conda-forge ruff=0.16.9 mypy=2.3.0 ||
+                skip "cannot install ruff and mypy from conda-forge; install micromamba"
+        fi
+        "$tools/python/bin/ruff" check --no-cache --select E,F,W,I,B "$examples/python"
+        "$tools/python/bin/mypy" --strict --cache-dir "$tools/mypy" "$examples/python"
+        ;;
+    go)
+        command -v go > /dev/null || skip "install Go 1.19 or later"
+        cd "$examples/go"
+        go vet .
+        ! "$(go env GOROOT)/bin/gofmt" -d . | grep .
+        ;;
+    node)
+        bin=$tools/node/node_modules/.bin
+        if [ ! -x "$bin/tsc" ]; then
+            mkdir -p "$tools/node"
+            npm install --silent --ignore-scripts --prefix "$tools/node" eslint@8.57.1 typescript@5.6.3 @types/node@20.16.11 ||
+                skip "cannot install ESLint and TypeScript; install Node.js with npm"
+        fi
+        echo '{"extends": "eslint:recommended", "env": {"node": true, "es2022": true}}' > "$tools/node/eslint.json"
+        "$bin/eslint" --no-eslintrc --config "$tools/node/eslint.json" "$examples/node"
+        "$bin/tsc" --noEmit --allowJs --checkJs --strict --target es2022 --module node16 --skipLibCheck \
+            --typeRoots "$tools/node/node_modules/@types" --types node "$examples"/node/*.js
+        ;;
+    *)
+        echo "usage: lint.sh python|go|node" >&2
+        exit 2
+        ;;
+esac
