@@ -3,6 +3,17 @@
 #
 # For commands that start the user's programs, the launcher first saves the output of "export -p" in matriarch_exports.
 
+# A shell drops variables whose names it does not accept, such as discovery.type, and adds others. The class CallerEnvironment
+# restores this copy. Linux limits one variable to 128 KB.
+if [ -n "$matriarch_exports" ] && [ -r /proc/self/environ ]; then
+    { matriarch_saved=$(base64); } 2> /dev/null < /proc/self/environ || matriarch_saved=
+    if [ -n "$matriarch_saved" ] && [ ${#matriarch_saved} -le 120000 ]; then
+        # The JVM suspends its threads for profilers with SIGUSR2, which elect forwards. Give it a real-time signal instead.
+        export MATRIARCH_CALLER_ENVIRONMENT="$matriarch_saved" _JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-40}"
+    fi
+fi
+matriarch_command=$command
+
 # The JVM decodes arguments and file names with the locale's character set, and no option overrides that. It falls back to ASCII if
 # the locale of any category is not installed. In that case "locale" prints a warning.
 needs_utf8_locale() {
@@ -29,7 +40,7 @@ if needs_utf8_locale; then
             is_utf8_locale "$installed" && utf8_locale=$installed && break
         done
     fi
-    # The class CallerLocale restores LC_ALL for the programs that the JVM starts.
+    # The class CallerEnvironment restores LC_ALL for the programs that the JVM starts.
     export MATRIARCH_CALLER_LC_ALL="${LC_ALL+=$LC_ALL}"
     export LC_ALL="$utf8_locale"
     matriarch_exports=${matriarch_exports:+"$matriarch_exports; LC_ALL=$utf8_locale"}
@@ -41,5 +52,37 @@ exec_jvm() {
     if [ -n "$matriarch_exports" ] && (eval "$matriarch_exports") 2> /dev/null; then
         eval "$matriarch_exports" 2> /dev/null
     fi
+    if [ $$ = 1 ] && [ "$matriarch_command" = elect ]; then
+        run_as_init "$@"
+    fi
     exec "$@"
+}
+
+# Runs the JVM as a child of this shell, which is PID 1 of a container. Unlike the JVM, the shell reaps the command's orphans, and keeps
+# the container alive while the guard of a killed JVM closes its session.
+run_as_init() {
+    matriarch_java=$1
+    shift
+    set -- "$matriarch_java" -Dmatriarch.hasInit=true "$@"
+    # A background process would get no standard input, and would pass an ignored SIGINT on to the command.
+    if env --default-signal=INT true 2> /dev/null; then
+        set -- env --default-signal=INT "$@"
+    fi
+    exec 9<&0
+    "$@" <&9 9<&- &
+    matriarch_child=$!
+    for matriarch_signal in HUP:HUP USR1:USR1 USR2:USR2 WINCH:WINCH ALRM:ALRM TERM:TERM INT:TERM QUIT:TERM; do
+        # shellcheck disable=SC2064
+        trap "matriarch_signaled=yes; kill -s ${matriarch_signal#*:} $matriarch_child 2> /dev/null" "${matriarch_signal%:*}"
+    done
+    matriarch_signaled=yes
+    matriarch_status=129
+    # A signal interrupts the wait with a status above 128.
+    while [ -n "$matriarch_signaled" ] && [ "$matriarch_status" -gt 128 ]; do
+        matriarch_signaled=
+        wait "$matriarch_child"
+        matriarch_status=$?
+    done
+    case $matriarch_status in 134 | 137) sleep 1 ;; esac
+    exit "$matriarch_status"
 }

@@ -178,6 +178,8 @@ case $command in
     server) set_server_options ;;
     simulate | history) options=$serial ;;
     bench | soak) options= ;;
+    # Standard output belongs to elect's command. A small young generation keeps these long-running processes small.
+    elect | sidecar) options="$serial $c1_only -XX:+DisplayVMOutputToStderr -XX:MaxNewSize=8m -XX:+ExitOnOutOfMemoryError" ;;
     *) options="$serial $c1_only" ;;
 esac
 

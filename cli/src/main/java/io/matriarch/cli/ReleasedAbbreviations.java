@@ -10,6 +10,8 @@ final class ReleasedAbbreviations {
 
     static void addTo(CommandLine root) {
         keep(root, "adopt", "--help", "--h", "--he");
+        keep(root, "elect", "--client-configuration", "--c");
+        keep(root, "elect", "--layout", "--l");
         keep(root, "elect", "--rest", "--r", "--re");
         keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
         keep(root, "restore", "--epoch", "--e");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs both launchers with a real JVM. Non-ASCII text stays inside shell scripts, because this JVM may have an ASCII locale itself. */
 class LauncherLocaleTest {
@@ -79,6 +80,44 @@ class LauncherLocaleTest {
         assertThat(Files.readString(directory.resolve("argument"))).isEqualTo("@" + TEXT);
         assertThat(environment("command")).isEqualTo(environment("caller"));
         assertThat(environment("health")).isEqualTo(environment("caller"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"checkout", "installation"})
+    void electPassesEveryByteOfItsCommand_andVariablesThatAShellDrops(String launcher) throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1)) {
+            run(0, """
+                    all=$(i=1; while [ $i -lt 256 ]; do printf "\\$(printf %%o $i)"; i=$((i + 1)); done)
+                    set -- "$all" '' -n '%%s\\101' -- --help "$(printf '\351\n ')" '
+                    '
+                    elect="sh bin/%s elect --servers %s --"
+                    printf '[%%s]' "$@" > expected
+                    $elect sh -c 'printf "[%%s]" "$@" > actual' sh "$@"
+                    env a.b=1 $elect env "latin=$(printf '\\351')" | grep -aq '^a.b=1' || [ ! -x /bin/bash ] || exit 1
+                    env -u PWD discovery.type=single "latin=$(printf '\351')" env | sort > caller
+                    env -u PWD discovery.type=single "latin=$(printf '\351')" $elect env > command
+                    LC_ALL=C grep -av '^MATRIARCH_' command | sort | cmp - caller
+                    """.formatted(launcher, ensemble.connectString()));
+        }
+        assertThat(directory.resolve("actual")).hasSameBinaryContentAs(directory.resolve("expected"));
+    }
+
+    /** The command ends with status 7 when it has been signaled and its orphan has been reaped. */
+    @Test
+    void electAsPidOne_reapsOrphans_forwardsSignalsAndInput_andHasALastWill() throws Exception {
+        String unshare = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc ";
+        assumeTrue(
+                new ProcessBuilder("/bin/sh", "-c", unshare + "true").start().waitFor() == 0, "needs PID namespaces");
+        try (TestEnsemble ensemble = TestEnsemble.start(1)) {
+            String output = run(7, """
+                    echo input | %s sh bin/installation elect --servers %s -- sh -c '
+                        cat; orphan=$(true & echo $!)
+                        while [ -e /proc/$orphan ]; do sleep 0.1; done
+                        trap "kill -TERM 1" USR1; trap "exit 7" TERM; kill -USR1 1
+                        while :; do sleep 0.1; done'
+                    """.formatted(unshare, ensemble.connectString()));
+            assertThat(output).contains("input").doesNotContain("no last will");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Member;
 import java.io.PrintWriter;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the queue of candidates, as text of at most 100 columns or as JSON. */
 final class CandidateQueueReport {
-    private static final DateTimeFormatter TIME =
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** The column width for znode names. */
@@ -41,14 +42,18 @@ final class CandidateQueueReport {
      *
      * @param line the candidates, leader first
      * @param leadsSince when the leader change was observed, or null if the leader was elected before this command started
+     * @param runs the runs of the job at this path, or null if it is no job
      */
-    void tell(List<Member> line, Instant now, @Nullable Instant leadsSince) {
+    void tell(List<Member> line, Instant now, @Nullable Instant leadsSince, @Nullable List<JobRun> runs) {
         if (isJson) {
-            tellJson(line, now, leadsSince);
+            tellJson(line, now, leadsSince, runs);
         } else if (line.isEmpty()) {
             out.println(TIME.format(now) + "  " + path + ": no candidates");
         } else {
             tellText(line, now, leadsSince);
+        }
+        if (!isJson && runs != null) {
+            JobRunsReport.print(runs, out);
         }
         out.flush();
     }
@@ -112,7 +117,7 @@ final class CandidateQueueReport {
         return last;
     }
 
-    private void tellJson(List<Member> line, Instant now, @Nullable Instant leadsSince) {
+    private void tellJson(List<Member> line, Instant now, @Nullable Instant leadsSince, @Nullable List<JobRun> runs) {
         ObjectNode node = mapper.createObjectNode().put("at", now.toString()).put("path", path);
         node.put("leadsSince", leadsSince == null ? null : leadsSince.toString());
         var candidates = node.putArray("line");
@@ -129,6 +134,9 @@ final class CandidateQueueReport {
                             Instant.ofEpochMilli(member.createdMillis()).toString())
                     .put("waitsFor", awaited)
                     .put("data", CandidateDataText.text(member.content()));
+        }
+        if (runs != null) {
+            JobRunsReport.addTo(node.putArray("runs"), runs);
         }
         try {
             out.println(mapper.writeValueAsString(node));

@@ -3,7 +3,7 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
-import io.matriarch.cli.option.CallerLocale;
+import io.matriarch.cli.option.CallerEnvironment;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +69,7 @@ final class CommandGuard implements Witness {
         String program = script(Witness.class, "last-will.sh") + script(CommandGuard.class, "command-guard.sh");
         line.addAll(List.of(chosen.toString(), "-c", program, "command-guard"));
         try {
-            ProcessBuilder builder = CallerLocale.restore(new ProcessBuilder(line))
+            ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder(line))
                     .directory(new File("/"))
                     .redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment().remove("BASH_ENV"); // bash would execute that file
@@ -133,6 +133,11 @@ final class CommandGuard implements Witness {
         send("command " + pid);
     }
 
+    /** Sends a signal to a process. {@code name} has no SIG prefix. */
+    synchronized void signal(String name, long pid) {
+        send("signal " + name + " " + pid);
+    }
+
     /** Notifies the guard that the command and all its descendants have exited. */
     synchronized void release() {
         mark = "";
@@ -165,7 +170,9 @@ final class CommandGuard implements Witness {
             warnOfSlowFailover(why);
             throw new IOException(why);
         }
+        // As PID 1, the launcher outlives this process; see libexec/environment.sh.
         ContainerLifetime.whyItEndsWithThisProcess()
+                .filter(reason -> !Boolean.getBoolean("matriarch.hasInit"))
                 .ifPresent(reason -> warnOfSlowFailover(
                         reason + ", so the kernel kills the witness too. Use an init process that outlives"
                                 + " this process by a second (see docs/last-will.md)."));

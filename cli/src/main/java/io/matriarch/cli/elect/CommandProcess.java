@@ -1,85 +1,92 @@
 package io.matriarch.cli.elect;
 
 import io.matriarch.candidate.Leadership;
-import io.matriarch.cli.option.CallerLocale;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code elect}'s command, for one term. The command inherits standard input and output, and gets {@code MATRIARCH_TERM} and
- * {@code MATRIARCH_FENCING_TOKEN} (decimal) in its environment. The command and its descendants are stopped before this process deletes its
+ * One run of {@code elect}'s command, under one leadership. The command and its descendants are stopped before this process deletes its
  * candidate znode. If this process is killed, {@link CommandGuard} stops them.
  */
 final class CommandProcess {
-    /** The environment variable that marks all descendants of the command. Nested runs append their own marks. */
-    private static final String RUN = "MATRIARCH_RUN";
-
-    private static final Duration SAY_AGAIN = Duration.ofSeconds(5);
-
     /** The exit status that shells use for a command that cannot be started. */
     static final int NOT_STARTED = 127;
 
     /** The time reserved for the kernel to terminate processes after SIGKILL. */
     static final Duration MARGIN = Duration.ofMillis(100);
 
-    private final String mark = UUID.randomUUID().toString();
+    private static final Duration SAY_AGAIN = Duration.ofSeconds(5);
+
+    private static final int TRACKING_MILLIS = 1000;
+
+    /** A stop checks the lease at this interval. */
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Leadership leadership;
+    private final Duration timeAfterLoss;
     private final CommandGuard guard;
     private final Consumer<String> errorOutput;
-    private final CompletableFuture<ProcessTree> started = new CompletableFuture<>();
-    private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private final CompletableFuture<Integer> ended;
 
-    /** Completes when the command and all its descendants have exited. */
-    private final CompletableFuture<Void> hasLeft = new CompletableFuture<>();
+    /** Both are null if the command could not be started. */
+    private final @Nullable ProcessHandle main;
+
+    private final @Nullable ProcessTree family;
 
     private volatile boolean isStopping;
 
-    private CommandProcess(CommandGuard guard, Consumer<String> errorOutput) {
-        this.guard = guard;
-        this.errorOutput = errorOutput;
-    }
-
     /**
-     * Starts the command on a new thread.
+     * Starts the command. A failure is reported, and counts as an exit with {@link #NOT_STARTED}.
      *
+     * @param mark identifies the descendants; see {@link CommandLauncher}
      * @param guard kills the command if this process is killed
      * @param errorOutput receives error messages, one line each
      */
-    static CommandProcess start(
-            List<String> command, Leadership leadership, CommandGuard guard, Consumer<String> errorOutput) {
-        CommandProcess led = new CommandProcess(guard, errorOutput);
-        Thread thread = new Thread(() -> led.run(command, leadership), "command");
-        thread.setDaemon(true);
-        thread.start();
-        return led;
+    CommandProcess(
+            ProcessBuilder builder,
+            String mark,
+            Leadership leadership,
+            CommandGuard guard,
+            Consumer<String> errorOutput) {
+        this.leadership = leadership;
+        this.timeAfterLoss = timeAfterLoss(leadership);
+        this.guard = guard;
+        this.errorOutput = errorOutput;
+        guard.expect(mark);
+        Process process = null;
+        try {
+            process = builder.start();
+            guard.protect(process.pid());
+        } catch (IOException e) {
+            errorOutput.accept("cannot start " + builder.command().get(0) + ": " + e.getMessage());
+            guard.release();
+        }
+        main = process == null ? null : process.toHandle();
+        family = process == null ? null : new ProcessTree(process.toHandle(), mark);
+        ended = process == null
+                ? CompletableFuture.completedFuture(NOT_STARTED)
+                : process.onExit().thenApply(Process::exitValue);
+        track();
     }
 
-    private void run(List<String> command, Leadership leadership) {
-        ProcessBuilder builder =
-                CallerLocale.restore(new ProcessBuilder(command)).inheritIO();
-        builder.environment().put("MATRIARCH_TERM", Long.toString(leadership.term()));
-        builder.environment().put("MATRIARCH_FENCING_TOKEN", Long.toString(leadership.fencingToken()));
-        builder.environment().merge(RUN, mark, (outer, own) -> outer + " " + own);
-        guard.expect(mark);
-        var unused = hasLeft.thenRun(guard::release);
-        try {
-            Process process = builder.start();
-            guard.protect(process.pid());
-            started.complete(new ProcessTree(process.toHandle(), mark));
-            ended.complete(process.waitFor());
-        } catch (IOException e) {
-            started.completeExceptionally(e);
-            ended.complete(NOT_STARTED);
-            hasLeft.complete(null);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            ended.completeExceptionally(e);
+    private void track() {
+        if (family != null && !ended.isDone()) {
+            family.remember();
+            CompletableFuture.delayedExecutor(TRACKING_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(this::track);
         }
+    }
+
+    /** Returns the time from the end of a current lease to SIGKILL. It depends on the session timeout that the servers have granted. */
+    static Duration timeAfterLoss(Leadership leadership) {
+        return leadership.timeToStop().minus(leadership.remaining()).minus(MARGIN);
     }
 
     /** Returns a future of the command's exit status, which is 128 plus the signal number if a signal terminated it. */
@@ -87,40 +94,70 @@ final class CommandProcess {
         return ended.copy();
     }
 
-    /** Returns whether {@link #stop} has been called. */
+    /** Returns whether {@link #stop} was called before the command exited. */
     boolean isStopping() {
         return isStopping;
     }
 
-    /** Returns the reason why the command could not be started, or an empty string. */
-    String failure() {
-        try {
-            started.join();
-            return "";
-        } catch (CompletionException e) {
-            return String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
+    /** Sends a signal to the main process, if that is still running. {@code name} has no SIG prefix. */
+    void signal(String name) {
+        if (main == null || ended.isDone()) {
+            return;
+        }
+        if (name.equals("TERM")) {
+            main.destroy();
+        } else {
+            guard.signal(name, main.pid());
         }
     }
 
     /**
-     * Stops the command and its descendants, even if the command itself has already exited. Sends SIGTERM immediately and SIGKILL after the
-     * timeout. Blocks until all processes have exited, and returns whether SIGTERM was sufficient.
+     * Stops the command and its descendants, even if the command itself has already exited. Call it once. Blocks until all processes have
+     * exited, and returns whether that took no SIGKILL.
+     *
+     * <p>The main process gets {@code signal}. The others get SIGTERM when it has exited, or shortly before the SIGKILL. That comes after
+     * {@code grace}, or earlier if the lease ends. Processes that a command has left behind get no longer than after a lost lease.
      */
-    boolean stop(Duration timeout) throws InterruptedException {
-        isStopping = true;
-        ProcessTree family;
-        try {
-            family = started.get();
-        } catch (ExecutionException e) {
+    boolean stop(String signal, Duration grace) throws InterruptedException {
+        if (family == null) {
             return true;
         }
-        family.living().forEach(ProcessHandle::destroy);
-        boolean isGone = family.isGoneWithin(timeout);
+        isStopping = isStopping || !ended.isDone();
+        long shortNanos = (grace.compareTo(timeAfterLoss) < 0 ? grace : timeAfterLoss).toNanos();
+        long allowedNanos = isStopping ? TimeUnit.NANOSECONDS.convert(grace) : shortNanos;
+        long startNanos = System.nanoTime();
+        signal(signal);
+        boolean areAllSignaled = false;
+        boolean isGone = false;
+        for (long leftNanos = 1; !isGone && leftNanos > 0; ) {
+            long elapsedNanos = System.nanoTime() - startNanos;
+            allowedNanos = leadership.isCurrent() ? allowedNanos : Math.min(allowedNanos, elapsedNanos + shortNanos);
+            leftNanos = Math.min(
+                    allowedNanos - elapsedNanos,
+                    leadership.timeToStop().minus(MARGIN).toNanos());
+            if (!areAllSignaled && (ended.isDone() || leftNanos <= shortNanos / 2)) {
+                areAllSignaled = true;
+                family.living().stream().filter(one -> !one.equals(main)).forEach(ProcessHandle::destroy);
+            }
+            if (areAllSignaled) {
+                isGone = family.isGoneWithin(Duration.ofNanos(Math.min(leftNanos, STEP_NANOS)));
+            } else {
+                awaitExit(Math.min(leftNanos - shortNanos / 2, STEP_NANOS));
+            }
+        }
         if (!isGone) {
             kill(family);
         }
-        hasLeft.complete(null);
+        guard.release();
         return isGone;
+    }
+
+    private void awaitExit(long nanos) throws InterruptedException {
+        try {
+            ended.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            // The caller checks the future.
+        }
     }
 
     /** Blocks without a timeout until all processes have exited, because another instance may lead as soon as this method returns. */

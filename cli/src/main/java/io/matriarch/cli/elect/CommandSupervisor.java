@@ -3,8 +3,9 @@ package io.matriarch.cli.elect;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.cli.sidecar.LeasePromise;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,25 +15,34 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command while a candidacy is the leader. This listener runs on a thread that may block. When leadership ends, it returns only
- * after the command has exited, so that the candidate znode is not deleted while the command is running.
+ * after the command has exited, so that the candidate znode is not deleted while the command is running. Without a command, it waits for
+ * the end of the last lease that {@link LeaderEndpoint} has reported.
  */
 final class CommandSupervisor implements Consumer<CandidacyEvent> {
-    /** The exit status after SIGTERM. */
-    static final int TERMINATED = 128 + 15;
-
-    /** The exit status when access is denied; the same as for invalid arguments. */
-    private static final int DENIED = 2;
+    /** The exit status when access is denied or no server responds; the same as for invalid arguments. */
+    static final int CANNOT_JOIN = 2;
 
     private static final Duration SAY_AGAIN = Duration.ofMinutes(1);
 
     /** The time to wait for a reconnect on exit. With a connection, the znode is deleted immediately instead of at session expiry. */
-    private static final int RECONNECTION_SECONDS = 3;
+    static final int RECONNECTION_SECONDS = 3;
 
-    /** The command and its command-line options. */
-    record Options(List<String> command, Duration grace, boolean isOnce, boolean isAgain, Duration rest) {}
+    /**
+     * When to leave the election, and with which status.
+     *
+     * @param lostStatus the status after a lost leadership, or null for the command's own
+     * @param skipStatus the status if another instance is ahead, or null to wait for it
+     */
+    record Options(
+            boolean isOnce,
+            boolean isAgain,
+            Duration rest,
+            @Nullable Integer lostStatus,
+            @Nullable Integer skipStatus) {}
 
     private final Options options;
-    private final CommandGuard guard;
+    private final @Nullable CommandRunner runner;
+    private final LeasePromise reportedLease;
     private final Consumer<String> infoOutput;
     private final Consumer<String> errorOutput;
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
@@ -43,9 +53,11 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
     /** Completes during shutdown when the command has exited and no server could be reached in time. */
     private final CompletableFuture<Void> isAlone = new CompletableFuture<>();
 
-    /** Written only on the listener thread, like {@link #isConnected}. */
-    private volatile @Nullable CommandProcess running;
+    /** Used only on the listener thread. */
+    private @Nullable CommandProcess running;
 
+    private volatile boolean hasLed;
+    private volatile boolean isLeading;
     private volatile boolean isConnected;
     private volatile boolean isLeaving;
 
@@ -54,18 +66,22 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
     private String lastTrouble = "";
     private long lastTroubleNanos;
 
-    private volatile int lastStatus = TERMINATED;
-
     /**
      * Creates the listener.
      *
-     * @param guard kills the command if this process is killed
+     * @param runner null if there is no command
      * @param infoOutput receives informational messages, one line each
      * @param errorOutput receives error messages
      */
-    CommandSupervisor(Options options, CommandGuard guard, Consumer<String> infoOutput, Consumer<String> errorOutput) {
+    CommandSupervisor(
+            Options options,
+            @Nullable CommandRunner runner,
+            LeasePromise reportedLease,
+            Consumer<String> infoOutput,
+            Consumer<String> errorOutput) {
         this.options = options;
-        this.guard = guard;
+        this.runner = runner;
+        this.reportedLease = reportedLease;
         this.infoOutput = infoOutput;
         this.errorOutput = errorOutput;
     }
@@ -80,14 +96,21 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         return status;
     }
 
-    /** Returns the command's last exit status, or {@link #TERMINATED} if it never ran. Call after closing the candidacy. */
-    int lastStatus() {
-        return lastStatus;
+    /** Gives up unless this instance has led or skipped by now. */
+    void joinTimedOut(Duration timeout) {
+        if (!hasLed && !status.isDone()) {
+            errorOutput.accept("--no-wait: could not join the election within " + timeout.toMillis()
+                    + " ms; COMMAND was not started");
+            status.complete(CANNOT_JOIN);
+        }
     }
 
     /** Leaves the election. Waits until the command has exited and the znode is deleted, or until no server can be reached. */
     void leave(Candidacy mine, Duration timeout) {
         isLeaving = true;
+        if (runner != null) {
+            runner.close();
+        }
         CompletableFuture<Void> closed = mine.closeAsync();
         giveUpIfAlone();
         try {
@@ -96,6 +119,10 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             // The session will expire after its timeout.
+        }
+        if (runner == null) {
+            // The caller closes the session next. A lease can outlast the timeout if the servers granted a longer one.
+            reportedLease.awaitEnd();
         }
     }
 
@@ -108,12 +135,12 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
             if (!lastTrouble.startsWith(why)) {
                 errorOutput.accept(why);
             }
-            status.complete(DENIED);
+            status.complete(CANNOT_JOIN);
         }
     }
 
     private void giveUpIfAlone() {
-        if (isLeaving && !isConnected && running == null) {
+        if (isLeaving && !isConnected && !isLeading) {
             isAlone.completeOnTimeout(null, RECONNECTION_SECONDS, TimeUnit.SECONDS);
         }
     }
@@ -132,7 +159,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         } else if (event instanceof CandidacyEvent.Entered) {
             hasJoined = true;
         } else if (event instanceof CandidacyEvent.Waiting waiting) {
-            infoOutput.accept("waiting behind " + waiting.predecessor());
+            waitBehind(waiting.predecessor());
         } else if (event instanceof CandidacyEvent.SessionLost && !isLeaving) {
             infoOutput.accept("the session was lost; rejoining the election with a new session");
         } else if (event instanceof CandidacyEvent.Warning warning && !status.isDone()) {
@@ -155,24 +182,34 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         }
     }
 
-    private void lead(Leadership leadership) {
-        infoOutput.accept("leading in term " + leadership.term() + ", fencing token " + leadership.fencingToken());
-        // This leadership may already have ended while the thread was stopping the previous command.
-        if (options.command().isEmpty() || !leadership.isCurrent()) {
-            return;
+    private void waitBehind(String predecessor) {
+        Integer skipStatus = options.skipStatus();
+        if (skipStatus == null) {
+            infoOutput.accept("waiting behind " + predecessor);
+        } else if (!status.isDone()) {
+            infoOutput.accept("skipping COMMAND, because " + predecessor + " is ahead");
+            status.complete(skipStatus);
         }
-        CommandProcess started = CommandProcess.start(options.command(), leadership, guard, errorOutput);
-        running = started;
-        var unused = started.ended().thenAccept(code -> endedByItself(started, code));
     }
 
-    /** Called on the command's thread when the command exits, whether or not this process stopped it. */
-    private void endedByItself(CommandProcess ended, int code) {
-        if (ended.isStopping()) {
+    private void lead(Leadership leadership) {
+        if (status.isDone()) {
             return;
         }
-        if (code == CommandProcess.NOT_STARTED) {
-            errorOutput.accept("cannot start " + options.command().get(0) + ": " + ended.failure());
+        hasLed = true;
+        isLeading = true;
+        infoOutput.accept("leading in term " + leadership.term() + ", fencing token " + leadership.fencingToken());
+        CommandProcess started = runner == null ? null : runner.start(leadership, Map.of());
+        running = started;
+        if (started != null) {
+            var unused = started.ended().thenAccept(code -> ended(started, code));
+        }
+    }
+
+    /** Called on any thread when the command exits, whether or not this process stopped it. */
+    private void ended(CommandProcess process, int code) {
+        if (process.isStopping()) {
+            return;
         }
         if (options.isAgain()) {
             infoOutput.accept("the command exited with status " + code + "; rejoining the election in "
@@ -185,26 +222,19 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
 
     private void stepDown(CandidacyEvent.SteppedDown event) {
         infoOutput.accept("stepped down: " + event.reason());
-        CommandProcess ending = running;
-        if (ending != null) {
-            end(ending, event.leadership());
-            running = null;
+        if (runner == null) {
+            reportedLease.awaitEnd();
+        } else {
+            runner.stop();
         }
-        if (options.isOnce()) {
-            status.complete(lastStatus);
-        }
-    }
-
-    private void end(CommandProcess ending, Leadership leadership) {
-        Duration fitting = leadership.timeToStop().minus(CommandProcess.MARGIN);
-        Duration timeout = fitting.compareTo(options.grace()) < 0 ? fitting : options.grace();
-        try {
-            if (!ending.stop(timeout)) {
-                errorOutput.accept("the command did not exit after SIGTERM and was killed");
-            }
-            lastStatus = ending.ended().join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        boolean isLost = !isLeaving && (running == null || running.isStopping());
+        running = null;
+        isLeading = false;
+        Integer lostStatus = options.lostStatus();
+        if (isLost && lostStatus != null) {
+            status.complete(lostStatus);
+        } else if (options.isOnce()) {
+            status.complete(runner == null ? CommandRunner.TERMINATED : runner.lastStatus());
         }
     }
 }

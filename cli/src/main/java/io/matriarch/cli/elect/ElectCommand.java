@@ -5,23 +5,30 @@ import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionFollower;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Layout;
+import io.matriarch.candidate.Schedule;
+import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.sidecar.LeasePromise;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +48,15 @@ import picocli.CommandLine.Spec;
             "Run COMMAND only while this instance leads.%n",
             "Joins the election at --path on Matriarch or ZooKeeper servers. Starts COMMAND when this instance"
                     + " becomes the leader, and stops it before another instance can lead: first with SIGTERM, then"
-                    + " with SIGKILL after --grace. Leadership is a lease of half the session timeout. The next"
-                    + " quarter of the timeout is reserved for stopping COMMAND.%n",
+                    + " with SIGKILL. Leadership is a lease of half the session timeout. The next quarter of the"
+                    + " timeout is reserved for stopping COMMAND. A voluntary stop may take as long as --grace.%n",
             "COMMAND receives MATRIARCH_TERM and MATRIARCH_FENCING_TOKEN in its environment. A downstream service can"
                     + " reject any token that is lower than the highest it has seen. Child processes of COMMAND are"
-                    + " stopped with it, even if this process gets SIGKILL.%n",
-            "Exit status: that of COMMAND if it"
-                    + " exits by itself or because this process received SIGTERM; 127 if COMMAND cannot be started;"
-                    + " 143 if it never ran; 2 for invalid arguments or credentials."
+                    + " stopped with it, even if this process gets SIGKILL. SIGHUP, SIGUSR1, SIGUSR2, SIGWINCH and"
+                    + " SIGALRM are forwarded to COMMAND.%n",
+            "Exit status: that of COMMAND if it exits by itself or because this process received SIGTERM; 127 if"
+                    + " COMMAND cannot be started; 143 if it never ran; 2 for invalid arguments or credentials, or if"
+                    + " --no-wait reaches no server."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -58,11 +66,26 @@ import picocli.CommandLine.Spec;
                     + " ./run.sh",
             "  matriarch elect --servers zk1:2181 --path /billing --http :8081      only report the leader",
             "  matriarch elect --servers zk1:2181 --path /billing --health 'test -e /data/ready' -- ./billing",
+            "  matriarch elect --servers zk1:2181 --path /jobs/report --cron '0 3 * * *' -- ./report",
             "  matriarch elect -- ./billing                  try it with an embedded server",
         })
 public final class ElectCommand implements Callable<Integer> {
     private static final Set<Layout> FOR_ELECTIONS =
             EnumSet.of(Layout.MATRIARCH, Layout.CURATOR_LATCH, Layout.CURATOR_SELECTOR, Layout.KAZOO, Layout.MESOS);
+
+    private static final List<String> ONLY_FOR_ELECTIONS = List.of(
+            "--once",
+            "--again",
+            "--no-wait",
+            "--lost-exit-code",
+            "--data",
+            "--priority",
+            "--layout",
+            "--http",
+            "--health");
+
+    /** The time at a stop in which a run that has just finished is still recorded as such. */
+    private static final Duration RECORDING_TIME = Duration.ofSeconds(1);
 
     @Spec
     private CommandSpec spec;
@@ -93,28 +116,11 @@ public final class ElectCommand implements Callable<Integer> {
             description = "Another instance takes over if this one is unreachable for this long. Default: 10s.")
     private long sessionTimeoutMillis;
 
-    @Option(
-            names = "--grace",
-            paramLabel = "TIME",
-            converter = TimeSpan.class,
-            description =
-                    "Time between SIGTERM and SIGKILL. Default and maximum: a quarter of the session timeout minus"
-                            + " 100ms.")
-    private @Nullable Long graceMillis;
+    @Mixin
+    private StopOptions stop = new StopOptions();
 
-    @Option(names = "--once", description = "Exit when leadership is lost, instead of rejoining the election.")
-    private boolean isOnce;
-
-    @Option(names = "--again", description = "Rejoin the election when COMMAND exits by itself, instead of exiting.")
-    private boolean isAgain;
-
-    @Option(
-            names = "--rest",
-            paramLabel = "TIME",
-            defaultValue = "5s",
-            converter = TimeSpan.class,
-            description = "With --again: delay before rejoining the election. Default: 5s.")
-    private long restMillis;
+    @Mixin
+    private CronOptions cron = new CronOptions();
 
     @Option(
             names = "--priority",
@@ -175,35 +181,39 @@ public final class ElectCommand implements Callable<Integer> {
     private final AtomicReference<LeaderEndpoint.KnownLeader> first =
             new AtomicReference<>(LeaderEndpoint.KnownLeader.NOTHING);
 
+    private final MessageOutput messages =
+            new MessageOutput(what -> spec.commandLine().getErr().println("matriarch elect: " + what));
+
+    /** Null without a command. */
+    private volatile @Nullable CommandRunner runner;
+
     /** The cleanup actions, in reverse order of opening. */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
     @Override
     public Integer call() throws InterruptedException {
-        CommandSupervisor.Options options = checked();
         if (System.getProperty("matriarch.log.level") == null) {
             System.setProperty("matriarch.log.level", "OFF"); // standard output belongs to COMMAND
         }
-        CommandGuard guard = new CommandGuard(this::complain);
-        opened.push(guard::stop);
-        CommandSupervisor service = new CommandSupervisor(options, guard, this::say, this::complain);
         Thread signalled = new Thread(() -> {
             leave();
             // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
-            Runtime.getRuntime().halt(service.lastStatus());
+            CommandRunner stopped = runner;
+            Runtime.getRuntime().halt(stopped == null ? CommandRunner.TERMINATED : stopped.lastStatus());
         });
         try {
-            enter(service, guard);
+            check();
+            CompletableFuture<Integer> status;
+            // A signal during the start waits until everything that it must close exists.
+            synchronized (opened) {
+                Runtime.getRuntime().addShutdownHook(signalled);
+                status = cron.isPresent() ? startJob() : startElection();
+            }
+            return status.get();
         } catch (IOException e) {
-            leave();
-            throw new ParameterException(spec.commandLine(), "--http " + http + ": " + e.getMessage());
+            throw usageError("--http " + http + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            leave();
             throw usageError(String.valueOf(e.getMessage()));
-        }
-        Runtime.getRuntime().addShutdownHook(signalled);
-        try {
-            return service.status().get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } finally {
@@ -220,20 +230,17 @@ public final class ElectCommand implements Callable<Integer> {
         }
     }
 
-    private CommandSupervisor.Options checked() {
-        if (command.isEmpty() && http == null) {
+    private void check() {
+        if (command.isEmpty() && (http == null || cron.isPresent())) {
             throw usageError("COMMAND is missing: specify it after --");
         }
-        long fits = sessionTimeoutMillis / 4 - CommandProcess.MARGIN.toMillis();
-        if (fits <= 0) {
+        if (sessionTimeoutMillis / 4 <= CommandProcess.MARGIN.toMillis()) {
             throw usageError("--session-timeout is too short: it must be 1s or more");
         }
-        Long grace = graceMillis;
-        if (grace != null && grace > fits) {
-            throw usageError("--grace is too long: a session timeout of " + sessionTimeoutMillis + " ms leaves " + fits
-                    + " ms to stop COMMAND before another instance can lead; use a --session-timeout of "
-                    + ((grace + CommandProcess.MARGIN.toMillis()) * 4 + 999) / 1000 + "s");
-        }
+        CronOptions.DEPENDENT.forEach(option -> require(option, "--cron"));
+        require("--skip-exit-code", "--no-wait");
+        ONLY_FOR_ELECTIONS.forEach(option -> exclude(option, "--cron"));
+        exclude("--again", "--no-wait");
         if (healthMillis <= 0) {
             throw usageError("--health-interval must be positive");
         }
@@ -252,31 +259,93 @@ public final class ElectCommand implements Callable<Integer> {
         if (path.equals("/")) {
             throw usageError("--path: the path cannot be /; specify a path such as /billing");
         }
-        return new CommandSupervisor.Options(
-                command,
-                Duration.ofMillis(grace == null ? fits : grace),
-                isOnce,
-                isAgain,
-                Duration.ofMillis(restMillis));
+    }
+
+    private boolean has(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void require(String option, String other) {
+        if (has(option) && !has(other)) {
+            throw usageError(option + " requires " + other);
+        }
+    }
+
+    private void exclude(String option, String other) {
+        if (has(option) && has(other)) {
+            throw usageError(option + " cannot be combined with " + other);
+        }
     }
 
     private ParameterException usageError(String what) {
         return new ParameterException(spec.commandLine(), what);
     }
 
-    private void enter(CommandSupervisor service, CommandGuard guard) throws IOException {
+    /** Prepares the command, if there is one, and returns the builder of the session that guards it. */
+    private ElectionSession.Builder prepare() {
+        String stopSignal = stop.signal();
+        ClientAccess access = connection.client().access();
+        ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
+                .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
+                .rejoinAfterDataLoss(mayRejoin);
+        if (command.isEmpty()) {
+            LeasePromise.disableLastWill();
+            return session;
+        }
+        CommandGuard guard = new CommandGuard(this::complain);
+        opened.push(guard::stop);
+        CommandRunner prepared =
+                new CommandRunner(new CommandLauncher(command), guard, stopSignal, stop.grace(), this::complain);
+        runner = prepared;
+        SignalForwarding.start(prepared::signal, this::complain);
+        return session.witness(() -> guard);
+    }
+
+    private CompletableFuture<Integer> startJob() {
+        Schedule schedule = cron.schedule();
+        CompletableFuture<Integer> status = new CompletableFuture<>();
+        long startNanos = System.nanoTime();
+        ElectionSession session = prepare()
+                .onWarning(this::complainUnlessAboutWill)
+                .denied(why -> {
+                    complain(why);
+                    // A later denial is retried, because the credentials have probably worked before.
+                    if (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMillis)) {
+                        status.complete(CommandSupervisor.CANNOT_JOIN);
+                    }
+                })
+                .start();
+        opened.push(session::close);
+        CommandRunner prepared = Objects.requireNonNull(runner);
+        ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, this::say));
+        // The command is stopped by then, so an unreachable server need not delay the exit.
+        opened.push(() -> CompletableFuture.runAsync(() -> job.close(RECORDING_TIME))
+                .completeOnTimeout(null, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
+                .join());
+        opened.push(prepared::close);
+        say("the next scheduled time is " + schedule.next(Instant.now()));
+        return status;
+    }
+
+    /** The guard reports a missing last will itself. */
+    private void complainUnlessAboutWill(String warning) {
+        if (!warning.startsWith("no last will")) {
+            complain(warning);
+        }
+    }
+
+    private CompletableFuture<Integer> startElection() throws IOException {
         ExecutorService listeners = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "service");
             thread.setDaemon(true);
             return thread;
         });
-        ClientAccess access = connection.client().access();
-        ElectionSession session = access.apply(ElectionSession.builder(connectString()))
-                .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .rejoinAfterDataLoss(mayRejoin)
-                .onWarning(what -> {}) // the candidacy reports the same errors
+        CommandSupervisor.Options options = stop.supervision();
+        ElectionSession.Builder builder = prepare();
+        LeasePromise reportedLease = new LeasePromise();
+        CommandSupervisor service = new CommandSupervisor(options, runner, reportedLease, this::say, this::complain);
+        ElectionSession session = builder.onWarning(what -> {}) // the candidacy reports the same errors
                 .denied(why -> listeners.execute(() -> service.denied(why)))
-                .witness(() -> guard)
                 .start();
         opened.push(session::close);
         ElectionFollower follower = session.follow(path)
@@ -286,33 +355,37 @@ public final class ElectCommand implements Callable<Integer> {
         AtomicReference<@Nullable Candidacy> standing = new AtomicReference<>();
         if (http != null) {
             // Bind before joining, so that a port conflict cannot cause an unnecessary leader change.
-            LeaderEndpoint endpoint = LeaderEndpoint.start(
+            LeaderEndpoint endpoint = new LeaderEndpoint(
                     address(http),
                     path,
                     () -> Optional.ofNullable(standing.get()).flatMap(Candidacy::leadership),
+                    reportedLease,
                     first::get);
             opened.push(endpoint::close);
             say("serving GET /leader on port " + endpoint.port());
         }
         Candidacy candidacy = join(session, service, listeners);
         standing.set(candidacy);
-        opened.push(() -> service.leave(candidacy, Duration.ofMillis(sessionTimeoutMillis)));
+        Duration timeout = Duration.ofMillis(sessionTimeoutMillis);
+        opened.push(() -> service.leave(candidacy, timeout));
+        opened.push(() -> standing.set(null)); // load balancers must see a drain at once
         service.setCandidacy(candidacy);
+        if (options.skipStatus() != null) {
+            CompletableFuture.delayedExecutor(sessionTimeoutMillis, TimeUnit.MILLISECONDS, listeners)
+                    .execute(() -> service.joinTimedOut(timeout));
+        }
+        return service.status();
     }
 
     private Candidacy join(ElectionSession session, CommandSupervisor service, ExecutorService listeners) {
-        try {
-            return withHealth(session.candidacy(path))
-                    .layout(layout)
-                    .priority(priority)
-                    .content(content)
-                    .executor(listeners)
-                    .listener(service)
-                    .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
-                    .start();
-        } catch (IllegalArgumentException e) {
-            throw usageError(String.valueOf(e.getMessage()));
-        }
+        return withHealth(session.candidacy(path))
+                .layout(layout)
+                .priority(priority)
+                .content(content)
+                .executor(listeners)
+                .listener(service)
+                .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
+                .start();
     }
 
     private CandidacyBuilder withHealth(CandidacyBuilder candidacy) {
@@ -337,8 +410,8 @@ public final class ElectCommand implements Callable<Integer> {
         }
         TestEnsemble own = TestEnsemble.start(1);
         opened.push(own::close);
-        say("no --servers: using an embedded server, which stops with this process; other instances can join with"
-                + " --servers "
+        complain("no --servers: using an embedded server, so every instance that is started like this one leads. Use"
+                + " it only to try elect. Other instances can join this one with --servers "
                 + own.connectString() + " --path " + path);
         return own.connectString();
     }
@@ -371,6 +444,6 @@ public final class ElectCommand implements Callable<Integer> {
 
     /** Prints a message, even with --quiet. */
     private void complain(String what) {
-        spec.commandLine().getErr().println("matriarch elect: " + what);
+        messages.accept(what);
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.cli.option.CallerLocale;
+import io.matriarch.cli.option.CallerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -80,7 +80,7 @@ final class HealthCommand implements BooleanSupplier {
             throw new InterruptedException();
         }
         String mark = UUID.randomUUID().toString();
-        ProcessBuilder builder = CallerLocale.restore(new ProcessBuilder("/bin/sh", "-c", command))
+        ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder("/bin/sh", "-c", command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put(MARK_VARIABLE, mark);

@@ -1,7 +1,9 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.candidate.ContentWatch;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.GroupWatch;
+import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Member;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
@@ -9,10 +11,12 @@ import io.matriarch.cli.option.TimeSpan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,6 +36,8 @@ import picocli.CommandLine.Spec;
             "Supports candidates of Matriarch, Curator and kazoo, Mesos masters, and any other znodes whose names end"
                     + " in a sequence number. The lowest number leads. The tree records only when a candidate joined."
                     + " The time at which it became the leader is shown only if --watch observed the change.%n",
+            "For a scheduled job, such as one of elect --cron, also shows the last runs: when, where, and the exit"
+                    + " code.%n",
             "Exit status: 0 if there is a leader, 1 if there are no candidates, 2 if no server responded or access"
                     + " was denied."
         },
@@ -98,12 +104,48 @@ public final class LeaderCommand implements Callable<Integer> {
         }
         BlockingQueue<Line> lines = new LinkedBlockingQueue<>();
         try (ElectionSession session = session(lines)) {
-            GroupWatch watch = session.group(path).watch(members -> lines.add(new Line(members, null)));
-            try {
-                return follow(lines);
-            } finally {
-                watch.close();
+            // The watches end with the session.
+            GroupWatch candidates = session.group(path).watch(members -> lines.add(new Line(members, null, null)));
+            Line first = lines.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+            if (first != null && first.denial() == null && first.members().isEmpty() && isJob(session)) {
+                candidates.close();
+                watchJob(session, lines);
+                first = lines.poll(timeoutMillis, TimeUnit.MILLISECONDS);
             }
+            return follow(first, lines);
+        }
+    }
+
+    /** A job keeps its candidates below "instances", and the time of its first leader in "since". */
+    private boolean isJob(ElectionSession session) throws InterruptedException {
+        BlockingQueue<Optional<byte[]>> contents = new LinkedBlockingQueue<>();
+        ContentWatch watch = session.watchContent(path + "/since", contents::add);
+        Optional<byte[]> since = contents.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+        watch.close();
+        return since != null && since.isPresent();
+    }
+
+    /** Adds a line for each change of the job's instances or runs. */
+    private void watchJob(ElectionSession session, BlockingQueue<Line> lines) {
+        AtomicReference<@Nullable List<Member>> instances = new AtomicReference<>();
+        session.group(path + "/instances").watch(members -> {
+            instances.set(members);
+            readJob(session, instances, lines);
+        });
+        session.watchContent(path + "/runs", content -> readJob(session, instances, lines));
+    }
+
+    private synchronized void readJob(
+            ElectionSession session, AtomicReference<@Nullable List<Member>> instances, BlockingQueue<Line> lines) {
+        try {
+            List<Member> members = instances.get();
+            if (members != null) {
+                lines.add(new Line(members, session.jobRuns(path), null));
+            }
+        } catch (IllegalStateException e) {
+            lines.add(new Line(List.of(), null, e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -119,7 +161,7 @@ public final class LeaderCommand implements Callable<Integer> {
                     .sessionTimeout(
                             Duration.ofMillis(Math.max(SHORTEST_MILLIS, Math.min(timeoutMillis, LONGEST_MILLIS))))
                     .onWarning(this::complain)
-                    .denied(why -> lines.add(new Line(List.of(), why)))
+                    .denied(why -> lines.add(new Line(List.of(), null, why)))
                     .start();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--servers: " + e.getMessage());
@@ -131,8 +173,8 @@ public final class LeaderCommand implements Callable<Integer> {
         spec.commandLine().getErr().println("matriarch leader: " + what);
     }
 
-    private int follow(BlockingQueue<Line> lines) throws InterruptedException {
-        Line line = lines.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+    private int follow(@Nullable Line firstLine, BlockingQueue<Line> lines) throws InterruptedException {
+        Line line = firstLine;
         if (line == null || line.denial() != null) {
             if (line != null) {
                 complain(String.valueOf(line.denial()));
@@ -146,7 +188,7 @@ public final class LeaderCommand implements Callable<Integer> {
                 new CandidateQueueReport(path, spec.commandLine().getOut(), isJson);
         // The first leader seen was elected before this command started, so the time of its election is unknown.
         Member leader = first(line.members());
-        report.tell(line.members(), Instant.now(), null);
+        report.tell(line.members(), Instant.now(), null, line.runs());
         Instant since = null;
         while (isWatching) {
             line = lines.take();
@@ -159,7 +201,7 @@ public final class LeaderCommand implements Callable<Integer> {
                 since = Instant.now();
                 leader = next;
             }
-            report.tell(line.members(), Instant.now(), since);
+            report.tell(line.members(), Instant.now(), since, line.runs());
         }
         return leader == null ? ExitCode.SOFTWARE : ExitCode.OK;
     }
@@ -168,9 +210,13 @@ public final class LeaderCommand implements Callable<Integer> {
      * One result of reading the candidates.
      *
      * @param members the candidates, leader first
+     * @param runs the runs of the job at the path, or null if it is no job
      * @param denial the reason why the servers denied access, or null
      */
-    private record Line(List<Member> members, @Nullable String denial) {}
+    private record Line(
+            List<Member> members,
+            @Nullable List<JobRun> runs,
+            @Nullable String denial) {}
 
     private static @Nullable Member first(List<Member> line) {
         return line.isEmpty() ? null : line.get(0);

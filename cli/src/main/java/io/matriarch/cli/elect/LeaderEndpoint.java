@@ -7,8 +7,11 @@ import com.sun.net.httpserver.HttpExchange;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Member;
 import io.matriarch.cli.contact.HttpEndpoint;
+import io.matriarch.cli.sidecar.LeasePromise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,7 @@ final class LeaderEndpoint implements AutoCloseable {
     private final ObjectMapper json = new ObjectMapper();
     private final String election;
     private final Supplier<Optional<Leadership>> own;
+    private final LeasePromise promise;
     private final Supplier<KnownLeader> first;
     private final HttpEndpoint server;
 
@@ -41,26 +45,26 @@ final class LeaderEndpoint implements AutoCloseable {
         static final KnownLeader NOTHING = new KnownLeader(false, null);
     }
 
-    private LeaderEndpoint(
-            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<KnownLeader> first)
-            throws IOException {
-        this.election = election;
-        this.own = own;
-        this.first = first;
-        server = HttpEndpoint.start(address, PATH, this::tell);
-    }
-
     /**
      * Binds the address and starts serving.
      *
      * @param own supplies this candidate's leadership; called for every request
+     * @param promise records each lease that is reported
      * @param first supplies the last known leader
      * @throws IOException if the address cannot be bound
      */
-    static LeaderEndpoint start(
-            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<KnownLeader> first)
+    LeaderEndpoint(
+            InetSocketAddress address,
+            String election,
+            Supplier<Optional<Leadership>> own,
+            LeasePromise promise,
+            Supplier<KnownLeader> first)
             throws IOException {
-        return new LeaderEndpoint(address, election, own, first);
+        this.election = election;
+        this.own = own;
+        this.promise = promise;
+        this.first = first;
+        server = HttpEndpoint.start(address, PATH, this::tell);
     }
 
     int port() {
@@ -69,7 +73,11 @@ final class LeaderEndpoint implements AutoCloseable {
 
     private void tell(HttpExchange exchange, boolean isBodyWanted) throws IOException {
         Optional<Leadership> leadership = own.get();
-        byte[] body = body(leadership.orElse(null));
+        Duration remaining = leadership
+                .map(current -> promise.extend(current, ChronoUnit.FOREVER.getDuration()))
+                .orElse(Duration.ZERO);
+        leadership = leadership.filter(current -> !remaining.isZero());
+        byte[] body = body(leadership.orElse(null), remaining);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
         int status = leadership.isPresent() ? 200 : 503;
@@ -79,13 +87,13 @@ final class LeaderEndpoint implements AutoCloseable {
         }
     }
 
-    private byte[] body(@Nullable Leadership leadership) throws JsonProcessingException {
+    private byte[] body(@Nullable Leadership leadership, Duration remaining) throws JsonProcessingException {
         ObjectNode node =
                 json.createObjectNode().put("leads", leadership != null).put("path", election);
         if (leadership != null) {
             node.put("term", leadership.term())
                     .put("fencingToken", Long.toString(leadership.fencingToken()))
-                    .put("remainingMillis", leadership.remaining().toMillis());
+                    .put("remainingMillis", remaining.toMillis());
         }
         KnownLeader heard = first.get();
         node.put("leaderKnown", heard.isKnown());

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A process and all its descendants, including those that outlive it. On Linux, this includes descendants that have daemonized, as long as
- * they keep their environment.
+ * they keep the mark in their environment or their limits.
  */
 final class ProcessTree {
     private static final Path PROCESSES = Path.of("/proc");
@@ -20,18 +20,31 @@ final class ProcessTree {
 
     private final String mark;
 
-    /** All processes seen so far, starting with the root process. */
+    /** The processes seen so far, starting with the root process. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-    /** Tracks {@code first} and every process whose environment contains the unique string {@code mark}. */
+    /** Tracks {@code first} and every process whose environment or limits contain the unique string {@code mark}. */
     ProcessTree(ProcessHandle first, String mark) {
         this.mark = mark;
         known.add(first);
     }
 
+    /** Records the current descendants, so that they are found even after they have lost their parent and the mark. */
+    synchronized void remember() {
+        known.removeIf(one -> !one.isAlive());
+        Set<ProcessHandle> found = new LinkedHashSet<>();
+        for (ProcessHandle one : known) {
+            // Each search reads the whole process table.
+            if (!found.contains(one)) {
+                one.descendants().forEach(found::add);
+            }
+        }
+        known.addAll(found);
+    }
+
     /** Returns the processes that are still running. */
-    List<ProcessHandle> living() {
-        List.copyOf(known).forEach(one -> one.descendants().forEach(known::add));
+    synchronized List<ProcessHandle> living() {
+        remember();
         if (Files.isReadable(PROCESSES.resolve("self/environ"))) {
             ProcessHandle.allProcesses().filter(this::isMarked).forEach(known::add);
         }
@@ -52,7 +65,7 @@ final class ProcessTree {
     }
 
     private boolean isMarked(ProcessHandle one) {
-        return read(one, "environ").contains(mark);
+        return read(one, "limits").contains(mark) || read(one, "environ").contains(mark);
     }
 
     /** A zombie process counts as exited, because its parent may never reap it. */

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import picocli.CommandLine.ExitCode;
 
 /** Detects arguments in which the JVM has replaced bytes that are invalid in the locale's character set. */
@@ -19,8 +20,11 @@ public final class ArgumentEncoding {
 
     /** Exits with a usage error if an argument of a main method has lost bytes. The message omits the value, which may be a secret. */
     public static void exitIfDamaged(String[] arguments) {
+        List<String> all = List.of(arguments);
+        // elect passes the bytes of its command on.
+        int passedFrom = all.indexOf("elect") == 0 && all.contains("--") ? all.indexOf("--") : all.size();
         for (int i = 0; i < arguments.length; i++) {
-            if (arguments[i].indexOf(REPLACEMENT) >= 0 && !isAsTyped(arguments[i])) {
+            if (arguments[i].indexOf(REPLACEMENT) >= 0 && !isUsable(all.subList(i, all.size()), i > passedFrom)) {
                 System.err.println("matriarch: argument " + (i + 1) + " is not valid " + charset() + ". "
                         + (charset().equals(UTF_8)
                                 ? "Convert it to UTF-8, or set LC_ALL to an installed locale with its encoding."
@@ -30,24 +34,36 @@ public final class ArgumentEncoding {
         }
     }
 
-    /** Returns whether the caller passed the replacement character itself. Only Linux shows the original bytes. */
-    private static boolean isAsTyped(String argument) {
-        Charset charset = charset();
+    /** Returns whether the first of the last arguments is passed on as bytes, or contains the replacement character as typed. */
+    private static boolean isUsable(List<String> lastArguments, boolean isPassedOn) {
+        List<byte[]> typed = typedBytes(lastArguments);
+        return !typed.isEmpty()
+                && (isPassedOn
+                        || Arrays.equals(typed.get(0), lastArguments.get(0).getBytes(charset())));
+    }
+
+    /** Returns the original bytes of the last arguments of this process. The list is empty if they are unknown: only Linux shows them. */
+    public static List<byte[]> typedBytes(List<String> lastArguments) {
         try {
-            for (String word :
-                    Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1).split("\0", -1)) {
-                byte[] typed = word.getBytes(ISO_8859_1);
-                if (new String(typed, charset).equals(argument) && !Arrays.equals(typed, argument.getBytes(charset))) {
-                    return false;
-                }
-            }
-            return charset.newEncoder().canEncode(argument);
+            // Each word ends with a zero byte.
+            List<String> words = List.of(
+                    Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1).split("\0", -1));
+            int end = words.size() - 1;
+            List<byte[]> typed = words.subList(Math.max(0, end - lastArguments.size()), end).stream()
+                    .map(word -> word.getBytes(ISO_8859_1))
+                    .toList();
+            return typed.stream()
+                            .map(word -> new String(word, charset()))
+                            .toList()
+                            .equals(lastArguments)
+                    ? typed
+                    : List.of();
         } catch (IOException e) {
-            return false;
+            return List.of();
         }
     }
 
-    private static Charset charset() {
+    static Charset charset() {
         return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
     }
 }

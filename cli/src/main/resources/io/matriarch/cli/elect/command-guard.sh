@@ -3,8 +3,9 @@
 # nothing else. If grep is available, it finds daemons faster. The session functions are in last-will.sh.
 #
 # Standard input is a pipe that only elect holds open, so it closes when elect dies. Input lines (unknown lines are ignored):
-#   mark MARK     a unique string in the environment of the next command and its descendants
+#   mark MARK     a unique string in the environment or the limits of the next command and its descendants
 #   command PID   the command has started
+#   signal NAME PID   send a signal, which the JVM cannot do
 #   ended         the command and its descendants have exited
 #   will ...      as in witness.sh; "void" is also accepted, but gets no response here
 trap '' HUP INT QUIT TERM TSTP PIPE
@@ -14,6 +15,7 @@ while read -r word value; do
     case $word in
         mark) mark=$value ;;
         command) command=$value ;;
+        signal) kill -s $value 2>/dev/null ;;
         ended) mark= && command= ;;
         will) answer_will $value ;;
         will-tls) frames= && echo "the shell witness does not support TLS: run matriarch witness --client-configuration FILE" ;;
@@ -47,14 +49,14 @@ look() {
     fi
 }
 
-# Prints the processes whose environment contains the mark (Linux only). A daemon leaves the process tree but keeps its environment.
+# Prints the processes whose environment or limits contain the mark (Linux only). A daemon leaves the process tree but keeps these.
 marked() {
     [ -r /proc/self/environ ] || return
     if command -v grep >/dev/null; then
-        files=$(grep -lsF -e "$mark" /proc/[0-9]*/environ)
+        files=$(grep -lsF -e "$mark" /proc/[0-9]*/environ /proc/[0-9]*/limits)
     else
         files=
-        for file in /proc/[0-9]*/environ; do
+        for file in /proc/[0-9]*/environ /proc/[0-9]*/limits; do
             while read -r line || [ -n "$line" ]; do
                 case $line in
                     *"$mark"*) files="$files $file" && break ;;
@@ -64,7 +66,7 @@ marked() {
     fi
     for file in $files; do
         file=${file#/proc/}
-        echo "${file%/environ}"
+        echo "${file%/*}"
     done
 }
 

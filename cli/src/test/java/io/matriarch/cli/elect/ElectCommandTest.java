@@ -24,7 +24,14 @@ class ElectCommandTest {
                 "--session-timeout=0s     | must be 1s or more",
                 "--session-timeout=-5s    | is not a duration",
                 "--session-timeout=720h   | must be 100 ms to 6 days",
-                "--grace=10s              | use a --session-timeout of 41s",
+                "--stop-signal=KILL       | expected one of",
+                "--lost-exit-code=256     | expected 0 to 255",
+                "--skip-exit-code=1       | requires --no-wait",
+                "--cron=61 * * * *        | 61",
+                "--missed-runs=ALL        | requires --cron",
+                "--cron=@daily;--once     | --once cannot be combined with --cron",
+                "--cron=@daily;--time-zone=Mars | Europe/Berlin",
+                "--no-wait;--again        | --again cannot be combined with --no-wait",
                 "--health-timeout=0s      | --health-timeout",
                 "--priority=10000         | priority must be 0 to 9999",
                 "--path=race              | --path",
@@ -35,7 +42,7 @@ class ElectCommandTest {
     void settingThatCannotWork_isRefusedWithTheLimit(String setting, String limit) throws IOException {
         StringWriter said = new StringWriter();
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            List<String> line = new ArrayList<>(List.of(setting));
+            List<String> line = new ArrayList<>(List.of(setting.split(";")));
             if (!setting.startsWith("--servers")) {
                 line.add("--servers=127.0.0.1:" + silent.getLocalPort());
             }

@@ -65,8 +65,8 @@ class ElectKillTest {
     }
 
     private RunningElect elect(String path, String script, Map<String, String> environment) throws IOException {
-        List<String> options =
-                List.of("--servers", ensemble.connectString(), "--path", path, "--session-timeout", "4s");
+        List<String> options = List.of(
+                "--servers", ensemble.connectString(), "--path", path, "--session-timeout", "4s", "--grace", "900ms");
         RunningElect elect = new RunningElect(options, script, environment);
         elects.add(elect);
         return elect;
@@ -180,10 +180,10 @@ class ElectKillTest {
         RunningElect elect = elect(
                 "/leaving",
                 "mkfifo " + ready
-                        + "; sh -c 'trap \"sleep 0.5; echo child ends; exit\" TERM; echo process $$; echo > \"$0\";"
+                        + "; sh -c 'trap \"echo child stops; sleep 0.3; echo child ends; exit\" TERM; echo process $$; echo > \"$0\";"
                         + " while :; do sleep 0.1; done' " + ready + " & read -r line < " + ready + "; exit 3");
         awaitFamily(elect, 1);
-        elect.await("stepped down");
+        elect.await("^child stops$");
         elect.process().destroy();
         elect.await("^child ends$");
         assertThat(elect.status()).isEqualTo(3);

@@ -272,7 +272,7 @@ class ElectProcessTest {
         first.process().destroy();
         second.await("leading in term");
         assertThat(get(secondPort).statusCode()).isEqualTo(200);
-        assertThat(first.status()).isEqualTo(CommandSupervisor.TERMINATED);
+        assertThat(first.status()).isEqualTo(CommandRunner.TERMINATED);
     }
 
     private static HttpResponse<String> get(int port) throws IOException, InterruptedException {
@@ -305,12 +305,5 @@ class ElectProcessTest {
         }
         RunningElect wrong = elect("/race", "exec /no/such/program", "--quiet");
         assertThat(wrong.status()).isEqualTo(127);
-    }
-
-    @Test
-    void graceThatDoesNotFit_isRefusedWithWhatWould() throws Exception {
-        RunningElect only = elect("/grace", "true", "--grace", "3s");
-        only.await("--grace is too long.*use a --session-timeout of 13s");
-        assertThat(only.status()).isEqualTo(2);
     }
 }

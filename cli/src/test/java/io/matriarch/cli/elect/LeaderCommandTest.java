@@ -130,7 +130,8 @@ class LeaderCommandTest {
                         new Member("/race/a-0000000001", 1, 7, 42, 0, hostile),
                         new Member("/race/b-0000000002", 2, 8, 43, 0, new byte[] {(byte) 0xff})),
                 Instant.ofEpochSecond(3700),
-                Instant.ofEpochSecond(3600));
+                Instant.ofEpochSecond(3600),
+                null);
         assertThat(out.toString())
                 .contains("?[2Jx leads", "leader since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes of binary data)")
                 .doesNotContain("\u001b");

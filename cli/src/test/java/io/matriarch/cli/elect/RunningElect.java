@@ -36,6 +36,12 @@ final class RunningElect {
 
     /** @param script for sh, as the command; none if it is empty */
     RunningElect(List<String> options, String script, Map<String, String> environment) throws IOException {
+        this(List.of(), options, script, environment);
+    }
+
+    /** @param wrapper a command that executes its remaining arguments */
+    RunningElect(List<String> wrapper, List<String> options, String script, Map<String, String> environment)
+            throws IOException {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -45,6 +51,7 @@ final class RunningElect {
                 "io.matriarch.cli.Main",
                 "elect"));
         line.addAll(0, HEARING_CTRL_C);
+        line.addAll(0, wrapper);
         if (Files.isExecutable(SETSID)) {
             line.add(0, SETSID.toString());
         }
@@ -61,7 +68,7 @@ final class RunningElect {
     }
 
     private static List<String> hearingCtrlC() {
-        List<String> env = List.of("/usr/bin/env", "--default-signal=INT");
+        List<String> env = List.of("/usr/bin/env", "--default-signal=INT,HUP");
         try {
             List<String> trial = new ArrayList<>(env);
             trial.add("true");
@@ -86,6 +93,13 @@ final class RunningElect {
     /** Its handle: the process itself closes the streams when it is ended. */
     ProcessHandle process() {
         return process.toHandle();
+    }
+
+    void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -s " + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     /** The next line in which the pattern is found. */

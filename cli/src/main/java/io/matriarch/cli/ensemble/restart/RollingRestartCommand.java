@@ -7,7 +7,7 @@ import io.matriarch.cli.ensemble.discovery.EnsembleAddressOptions;
 import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.ensemble.discovery.EnsembleReport;
 import io.matriarch.cli.ensemble.discovery.ServerReport;
-import io.matriarch.cli.option.CallerLocale;
+import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;
@@ -139,7 +139,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
 
         @Override
         public int restart(ServerReport server) throws IOException, InterruptedException {
-            return CallerLocale.restore(new ProcessBuilder("sh", "-c", commandFor(template, server)))
+            return CallerEnvironment.restore(new ProcessBuilder("sh", "-c", commandFor(template, server)))
                     .inheritIO()
                     .start()
                     .waitFor();

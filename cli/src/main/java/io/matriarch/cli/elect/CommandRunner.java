@@ -1,0 +1,105 @@
+package io.matriarch.cli.elect;
+
+import io.matriarch.candidate.Leadership;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, signals and stops the runs of {@code elect}'s command, one at a time. Thread-safe. */
+final class CommandRunner {
+    /** The exit status after SIGTERM. */
+    static final int TERMINATED = 128 + 15;
+
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
+
+    private final CommandLauncher launcher;
+    private final CommandGuard guard;
+    private final String stopSignal;
+    private final @Nullable Duration grace;
+    private final Consumer<String> errorOutput;
+
+    private volatile @Nullable CommandProcess running;
+    private volatile boolean isClosed;
+    private volatile int lastStatus = TERMINATED;
+    private boolean hasStarted;
+
+    /**
+     * @param grace the time from {@code stopSignal} to SIGKILL, or null for the default
+     * @param errorOutput receives error messages, one line each
+     */
+    CommandRunner(
+            CommandLauncher launcher,
+            CommandGuard guard,
+            String stopSignal,
+            @Nullable Duration grace,
+            Consumer<String> errorOutput) {
+        this.launcher = launcher;
+        this.guard = guard;
+        this.stopSignal = stopSignal;
+        this.grace = grace;
+        this.errorOutput = errorOutput;
+    }
+
+    /** Starts a run with additional variables. Returns null if the runner is closed or the leadership has ended. */
+    synchronized @Nullable CommandProcess start(Leadership leadership, Map<String, String> variables) {
+        if (isClosed || !leadership.isCurrent()) {
+            return null;
+        }
+        Duration afterLoss = CommandProcess.timeAfterLoss(leadership);
+        if (!hasStarted && grace != null && grace.compareTo(afterLoss) > 0) {
+            errorOutput.accept("--grace applies in full only to a voluntary stop. If the leadership is lost, COMMAND is"
+                    + " killed after " + afterLoss.toMillis() + " ms, a quarter of the granted session timeout minus"
+                    + " a margin");
+        }
+        hasStarted = true;
+        String mark = launcher.newMark();
+        ProcessBuilder builder = launcher.builder(mark);
+        builder.environment().put("MATRIARCH_TERM", Long.toString(leadership.term()));
+        builder.environment().put("MATRIARCH_FENCING_TOKEN", Long.toString(leadership.fencingToken()));
+        builder.environment().putAll(variables);
+        CommandProcess started = new CommandProcess(builder, mark, leadership, guard, errorOutput);
+        running = started;
+        return started;
+    }
+
+    /** Sends a signal to the current run, if there is one. Does not wait for a stop that is in progress. */
+    void signal(String name) {
+        CommandProcess current = running;
+        if (current != null) {
+            current.signal(name);
+        }
+    }
+
+    /** Stops the current run. Returns only when all of its processes have exited, even if the thread is interrupted. */
+    synchronized void stop() {
+        CommandProcess ending = running;
+        boolean isInterrupted = Thread.interrupted();
+        while (ending != null) {
+            try {
+                if (!ending.stop(stopSignal, grace == null ? DEFAULT_GRACE : grace)) {
+                    errorOutput.accept("the command did not exit after SIG" + stopSignal + " and was killed");
+                }
+                lastStatus = ending.ended().join();
+                ending = null;
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        running = null;
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Starts no further run, and stops the current one while its lease is still renewed. */
+    void close() {
+        isClosed = true;
+        stop();
+    }
+
+    /** Returns the exit status of the last run that was stopped, or {@link #TERMINATED} if there was none. */
+    int lastStatus() {
+        return lastStatus;
+    }
+}

@@ -1,0 +1,64 @@
+package io.matriarch.cli.elect;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.matriarch.candidate.JobRun;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats the runs of a scheduled job for {@code matriarch leader}. */
+final class JobRunsReport {
+    private static final int SHOWN = 10;
+    private static final String ROW = "  %-19s  %-19s  %9s  %-9s  %4s  %s%n";
+
+    private JobRunsReport() {}
+
+    /** Prints the last runs, oldest first. */
+    static void print(List<JobRun> runs, PrintWriter out) {
+        if (runs.isEmpty()) {
+            out.println("  no runs yet");
+            return;
+        }
+        out.printf(ROW, "scheduled (UTC)", "started", "took", "outcome", "exit", "instance");
+        for (JobRun run : runs.subList(Math.max(0, runs.size() - SHOWN), runs.size())) {
+            out.printf(
+                    ROW,
+                    CandidateQueueReport.TIME.format(run.due()),
+                    CandidateQueueReport.TIME.format(run.begun()),
+                    hasEnded(run)
+                            ? String.format(Locale.ROOT, "%.1f s", run.took().toMillis() / 1e3)
+                            : "",
+                    outcome(run),
+                    run.exitCode().isPresent() ? Integer.toString(run.exitCode().getAsInt()) : "",
+                    CandidateDataText.text(run.instanceName().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Appends all runs, oldest first. */
+    static void addTo(ArrayNode array, List<JobRun> runs) {
+        for (JobRun run : runs) {
+            array.addObject()
+                    .put("scheduled", run.due().toString())
+                    .put("started", run.begun().toString())
+                    .put("tookMillis", hasEnded(run) ? Long.valueOf(run.took().toMillis()) : null)
+                    .put("outcome", outcome(run))
+                    .put(
+                            "exitCode",
+                            run.exitCode().isPresent()
+                                    ? Integer.valueOf(run.exitCode().getAsInt())
+                                    : null)
+                    .put("instance", run.instanceName());
+        }
+    }
+
+    private static boolean hasEnded(JobRun run) {
+        return run.outcome() == JobRun.Outcome.DONE || run.outcome() == JobRun.Outcome.FAILED;
+    }
+
+    private static String outcome(JobRun run) {
+        return run.outcome() == JobRun.Outcome.LEFT
+                ? "abandoned"
+                : run.outcome().name().toLowerCase(Locale.ROOT);
+    }
+}

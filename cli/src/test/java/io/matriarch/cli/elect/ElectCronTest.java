@@ -1,0 +1,147 @@
+package io.matriarch.cli.elect;
+
+import static io.matriarch.cli.elect.ElectFixture.IDLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import picocli.CommandLine;
+
+/** {@code elect --cron} and {@code --no-wait}. Jobs catch up on past years, so that no test waits for a scheduled time. */
+@Timeout(120)
+class ElectCronTest {
+    private final ZonedDateTime newYear =
+            ZonedDateTime.now(ZoneOffset.UTC).withDayOfYear(1).truncatedTo(ChronoUnit.DAYS);
+
+    @RegisterExtension
+    final ElectFixture fixture = new ElectFixture();
+
+    private void jobExistsSince(Instant since) throws Exception {
+        ZooKeeper client = new ZooKeeper(fixture.ensemble().connectString(), 30_000, event -> {});
+        try {
+            for (String path : List.of("", "/runs", "/since")) {
+                byte[] data = (path.equals("/since") ? since.toString() : "").getBytes(StandardCharsets.UTF_8);
+                client.create(ElectFixture.PATH + path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+        } finally {
+            client.close();
+        }
+    }
+
+    private RunningElect job(String script, String... more) throws Exception {
+        List<String> options =
+                new ArrayList<>(List.of("--cron", "@yearly", "--time-zone", "UTC", "--missed-runs", "all"));
+        options.addAll(List.of(more));
+        return fixture.elect(script, options.toArray(String[]::new));
+    }
+
+    private String leader(String... options) {
+        StringWriter out = new StringWriter();
+        List<String> line =
+                new ArrayList<>(List.of("--servers", fixture.ensemble().connectString(), "--path", ElectFixture.PATH));
+        line.addAll(List.of(options));
+        new CommandLine(new LeaderCommand()).setOut(new PrintWriter(out)).execute(line.toArray(String[]::new));
+        return out.toString();
+    }
+
+    @Test
+    void eachTimeRunsOnce_andLeaderShowsTheExitCodes() throws Exception {
+        jobExistsSince(newYear.minusYears(2).minusDays(1).toInstant());
+        String script = "echo runs $MATRIARCH_SCHEDULED_TIME; case $MATRIARCH_SCHEDULED_TIME in "
+                + (newYear.getYear() - 1) + "*) exit 7 ;; esac";
+        RunningElect first = job(script);
+        for (int back = 2; back >= 0; back--) {
+            assertThat(first.await("^runs (.*)").group(1))
+                    .isEqualTo(newYear.minusYears(back).toInstant().toString());
+        }
+        first.await("exited with status 0");
+        first.process().destroy();
+        first.status();
+
+        JsonNode runs = new ObjectMapper().readTree(leader("--json")).path("runs");
+        assertThat(runs.findValuesAsText("exitCode")).containsExactly("0", "7", "0");
+        assertThat(runs.findValuesAsText("outcome")).containsExactly("done", "failed", "done");
+        assertThat(leader())
+                .containsPattern((newYear.getYear() - 1) + "-01-01 00:00:00 .* failed +7 +process \\d+ on ");
+    }
+
+    @Test
+    void aRunThatIsStoppedCountsAsAbandoned_andIsRetriedOnRequest() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        RunningElect first = job("trap 'exit 0' TERM; echo runs; " + IDLE);
+        first.await("^runs$");
+        RunningElect second = job("echo runs $MATRIARCH_SCHEDULED_TIME", "--retry-abandoned", "1");
+        first.process().destroy();
+        assertThat(first.status()).isZero();
+        assertThat(second.await("^runs (.*)").group(1))
+                .isEqualTo(newYear.toInstant().toString());
+        assertThat(leader()).contains("abandoned", "leads");
+    }
+
+    @Test
+    void aRunIsKilledWhenTheLeaseEnds() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        RunningElect only = job("trap '' TERM; echo runs; " + IDLE, "--grace", "1h");
+        only.await("^runs$");
+        fixture.ensemble().kill(1);
+        only.await("was killed");
+    }
+
+    @Test
+    void aStopDoesNotWaitForAServer() throws Exception {
+        jobExistsSince(newYear.minusDays(1).toInstant());
+        RunningElect only = new RunningElect(
+                List.of(
+                        "--servers",
+                        fixture.ensemble().connectString(),
+                        "--path",
+                        ElectFixture.PATH,
+                        "--session-timeout",
+                        "10m",
+                        "--cron",
+                        "@yearly",
+                        "--time-zone",
+                        "UTC"),
+                "true");
+        try {
+            only.await("exited with status 0");
+            fixture.ensemble().kill(1);
+            only.process().destroy();
+            assertThat(only.status()).isZero();
+        } finally {
+            only.kill();
+        }
+    }
+
+    @Test
+    void noWaitSkipsWhileAnotherInstanceLeads_andFailsWithoutServers() throws Exception {
+        RunningElect holder = fixture.elect("echo runs; " + IDLE, "--no-wait");
+        holder.await("^runs$");
+        assertThat(fixture.elect("exit 1", "--no-wait").status()).isZero();
+        assertThat(fixture.elect("exit 1", "--no-wait", "--skip-exit-code", "9").status())
+                .isEqualTo(9);
+        holder.process().destroy();
+        holder.status();
+        assertThat(fixture.elect("exit 1", "--no-wait").status()).isOne();
+
+        fixture.ensemble().kill(1);
+        RunningElect alone = fixture.elect("exit 1", "--no-wait");
+        alone.await("--no-wait");
+        assertThat(alone.status()).isEqualTo(2);
+    }
+}
