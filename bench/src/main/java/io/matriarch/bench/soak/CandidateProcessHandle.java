@@ -2,7 +2,6 @@ package io.matriarch.bench.soak;
 
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.ProcessSignal;
-import io.matriarch.harness.proxy.TcpProxy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,55 +11,36 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Controls one candidate process and its proxies to the servers, and passes its output to the {@link LeadershipChecker}. The process can be killed
  * and restarted. Not thread-safe.
  */
-final class CandidateProcessHandle implements AutoCloseable {
+final class CandidateProcessHandle extends CandidateHost {
     private static final int ANSWER_SECONDS = 30;
     private static final long CLOCK_DIFFERENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The heap size after a GC, and the thread count. */
-    record Size(long heapBytes, int threads) {}
-
-    private final String name;
     private final int candidates;
     private final SoakSettings settings;
-    private final List<TcpProxy> cables;
     private final LeadershipChecker witness;
     private final SynchronousQueue<Size> sizes = new SynchronousQueue<>();
     private @Nullable Process process;
 
     CandidateProcessHandle(
             String name, int candidates, SoakSettings settings, List<Integer> ports, LeadershipChecker witness) {
-        this.name = name;
+        super(name, ports);
         this.candidates = candidates;
         this.settings = settings;
-        this.cables = ports.stream().map(TcpProxy::new).toList();
         this.witness = witness;
     }
 
-    String name() {
-        return name;
-    }
-
-    /** Returns whether this process hosts the candidate. */
-    boolean has(String candidate) {
-        return candidate.startsWith(prefix());
-    }
-
-    private String prefix() {
-        return name + "/";
-    }
-
+    @Override
     void start() {
-        String servers = cables.stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
-        Path errors = settings.directory().resolve(name + ".log");
+        Path errors = settings.directory().resolve(name() + ".log");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()));
@@ -68,9 +48,9 @@ final class CandidateProcessHandle implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 CandidateProcess.class.getName(),
-                servers,
+                connectString(),
                 Soak.PATH,
-                name,
+                name(),
                 Integer.toString(candidates),
                 Integer.toString(settings.timeoutMillis()),
                 Boolean.toString(settings.ignoresLeases())));
@@ -80,11 +60,11 @@ final class CandidateProcessHandle implements AutoCloseable {
                     .start();
             ChildProcesses.started(started);
             process = started;
-            Thread reader = new Thread(() -> read(started), "reads " + name);
+            Thread reader = new Thread(() -> read(started), "reads " + name());
             reader.setDaemon(true);
             reader.start();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + name, e);
+            throw new UncheckedIOException("cannot start " + name(), e);
         }
     }
 
@@ -103,6 +83,7 @@ final class CandidateProcessHandle implements AutoCloseable {
     }
 
     /** Sends SIGKILL. The candidates' sessions stay alive on the servers. */
+    @Override
     void kill() {
         Process killed = running();
         killed.destroyForcibly();
@@ -115,68 +96,53 @@ final class CandidateProcessHandle implements AutoCloseable {
         ChildProcesses.ended(killed);
         witness.killed(prefix(), at);
         // The sockets of a killed process close, so the proxies must close their server connections too.
-        cables.forEach(TcpProxy::breakConnections);
+        breakConnections();
     }
 
+    @Override
     void pause() {
         ProcessSignal.STOP.sendTo(running().pid());
     }
 
+    @Override
     void resume() {
-        ProcessSignal.CONT.sendTo(running().pid());
+        if (running().isAlive()) {
+            ProcessSignal.CONT.sendTo(running().pid());
+        }
     }
 
-    /** Starts dropping all traffic in both directions. */
-    void silence() {
-        cables.forEach(TcpProxy::dropTraffic);
-    }
-
-    /** Stops dropping traffic. */
-    void heal() {
-        cables.forEach(TcpProxy::heal);
-    }
-
-    /** Closes all connections of the process. */
-    void breakConnections() {
-        cables.forEach(TcpProxy::breakConnections);
-    }
-
-    /** Makes the leader resign, if this process hosts it. */
+    @Override
     void resign() {
         tell("resign");
     }
 
-    /** Returns the current heap size and thread count of the process. */
+    @Override
     Size size() throws InterruptedException {
         tell("size");
         Size size = sizes.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
         if (size == null) {
-            throw new IllegalStateException(name + " did not respond");
+            throw new IllegalStateException(name() + " did not respond");
         }
         return size;
     }
 
-    boolean isAlive() {
-        return process != null && process.isAlive();
-    }
-
-    /** Returns the exit code after an unexpected exit. 137 means SIGKILL, and 0 means that standard input was closed. */
-    int exitCode() {
-        return running().exitValue();
+    /** The code 0 means that standard input was closed. */
+    @Override
+    Optional<Integer> exitCode() {
+        return running().isAlive() ? Optional.empty() : Optional.of(running().exitValue());
     }
 
     @Override
-    public void close() {
-        if (isAlive()) {
+    void killAll() {
+        if (process != null && process.isAlive()) {
             kill();
         }
-        cables.forEach(TcpProxy::close);
     }
 
     private Process running() {
         Process current = process;
         if (current == null) {
-            throw new IllegalStateException(name + " was not started");
+            throw new IllegalStateException(name() + " was not started");
         }
         return current;
     }
@@ -187,7 +153,7 @@ final class CandidateProcessHandle implements AutoCloseable {
             in.write(command + "\n");
             in.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " exited unexpectedly", e);
+            throw new UncheckedIOException(name() + " exited unexpectedly", e);
         }
     }
 
@@ -215,7 +181,7 @@ final class CandidateProcessHandle implements AutoCloseable {
             case "ceased" -> witness.ceased(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]);
             case "late" -> witness.writesLate(Long.parseLong(words[1]));
             case "size" -> sizes.put(new Size(Long.parseLong(words[1]), Integer.parseInt(words[2])));
-            default -> witness.cannotJudge(name + " printed an unknown line: " + String.join(" ", words));
+            default -> witness.cannotJudge(name() + " printed an unknown line: " + String.join(" ", words));
         }
     }
 
@@ -223,10 +189,5 @@ final class CandidateProcessHandle implements AutoCloseable {
         if (Math.abs(System.nanoTime() - nanos) > CLOCK_DIFFERENCE_NANOS) {
             witness.cannotJudge("the processes on this machine do not share System.nanoTime");
         }
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

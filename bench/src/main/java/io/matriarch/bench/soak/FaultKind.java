@@ -17,7 +17,13 @@ public enum FaultKind {
     /** All connections of a candidate process are closed. It can reconnect immediately. */
     CONNECTIONS_BROKEN("candidates' connections broken", 2),
     /** The leader resigns. */
-    RESIGNED("leader resigned", 3);
+    RESIGNED("leader resigned", 3),
+    /** SIGKILL of a service's sidecar, followed by a restart. */
+    SIDECAR_KILLED("sidecar killed", 3),
+    /** SIGTERM of a service's sidecar, followed by a restart. */
+    SIDECAR_STOPPED("sidecar stopped", 3),
+    /** SIGSTOP of a service's sidecar, followed by SIGCONT. */
+    SIDECAR_PAUSED("sidecar paused", 3);
 
     private final String label;
     private final int weight;
@@ -29,6 +35,15 @@ public enum FaultKind {
 
     String label() {
         return label;
+    }
+
+    boolean needsSidecar() {
+        return this == SIDECAR_KILLED || this == SIDECAR_STOPPED || this == SIDECAR_PAUSED;
+    }
+
+    /** Returns whether this fault ends a process of a candidate's host. */
+    boolean endsProcess() {
+        return this == CANDIDATES_KILLED || this == SIDECAR_KILLED || this == SIDECAR_STOPPED;
     }
 
     /** Returns the relative frequency of this fault. */

@@ -67,10 +67,15 @@ public final class LeadershipChecker {
     }
 
     /** Records that the process of all candidates with this name prefix was killed. */
-    public synchronized void killed(String prefix, long atNanos) {
+    public void killed(String prefix, long atNanos) {
+        ended(prefix, atNanos, LeadershipPeriod.KILLED);
+    }
+
+    /** Records that the process of all candidates with this name prefix has ended. */
+    synchronized void ended(String prefix, long atNanos, String reason) {
         for (LeadershipPeriod leadership : leaderships.values()) {
             if (leadership.candidate().startsWith(prefix)) {
-                leadership.end(atNanos, LeadershipPeriod.KILLED);
+                leadership.end(atNanos, reason);
             }
         }
     }

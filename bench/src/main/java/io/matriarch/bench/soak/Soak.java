@@ -20,7 +20,7 @@ public final class Soak {
     private final SoakSettings settings;
     private final Consumer<String> story;
     private final LeadershipChecker witness = new LeadershipChecker();
-    private final List<CandidateProcessHandle> crews = new ArrayList<>();
+    private final List<CandidateHost> crews = new ArrayList<>();
     private final long beganNanos = System.nanoTime();
 
     private Soak(SoakSettings settings, Consumer<String> story) {
@@ -51,7 +51,7 @@ public final class Soak {
             try {
                 return soak(ensemble, line, ports);
             } finally {
-                crews.forEach(CandidateProcessHandle::close);
+                crews.forEach(CandidateHost::close);
             }
         }
     }
@@ -59,9 +59,7 @@ public final class Soak {
     private SoakReport soak(EnsembleProcess ensemble, CandidateCount line, List<Integer> ports)
             throws InterruptedException {
         for (int i = 0; i < settings.processes(); i++) {
-            int share = settings.candidates() * (i + 1) / settings.processes()
-                    - settings.candidates() * i / settings.processes();
-            CandidateProcessHandle crew = new CandidateProcessHandle("p" + (i + 1), share, settings, ports, witness);
+            CandidateHost crew = host(i, ports);
             crews.add(crew);
             crew.start();
         }
@@ -70,7 +68,7 @@ public final class Soak {
                     + " candidates joined, or there is no leader; see the logs in " + settings.directory());
         }
         story.accept(settings.candidates() + " candidates joined, and one is the leader");
-        CandidateProcessHandle.Size firstSize = crews.get(0).size();
+        CandidateHost.Size firstSize = crews.get(0).size();
         Optional<Footprint> firstServers = servers(ensemble);
         SoakFaultInjector faults = new SoakFaultInjector(settings, ensemble, crews, witness, story);
         faults.injectUntil(System.nanoTime() + settings.duration().toNanos());
@@ -87,6 +85,17 @@ public final class Soak {
                 line.size(),
                 new SoakReport.Growth<>(firstSize, crews.get(0).size()),
                 new SoakReport.Growth<>(firstServers, servers(ensemble)));
+    }
+
+    private CandidateHost host(int index, List<Integer> ports) {
+        String name = "p" + (index + 1);
+        List<ExampleService> services = settings.services();
+        if (!services.isEmpty()) {
+            return new SidecarHost(name, services.get(index % services.size()), settings, ports, witness);
+        }
+        int share = settings.candidates() * (index + 1) / settings.processes()
+                - settings.candidates() * index / settings.processes();
+        return new CandidateProcessHandle(name, share, settings, ports, witness);
     }
 
     private static Optional<Footprint> servers(EnsembleProcess ensemble) {

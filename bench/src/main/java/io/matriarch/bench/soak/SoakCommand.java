@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
             "  matriarch soak --for 10m",
             "  matriarch soak --for 1m --candidates 20 --processes 4 --seed 7 --story",
             "  matriarch soak --for 10m --flavor apache",
+            "  matriarch soak --for 10m --examples python,go,node --processes 6",
             "  matriarch soak recipes"
         })
 public final class SoakCommand implements Callable<Integer> {
@@ -106,6 +108,14 @@ public final class SoakCommand implements Callable<Integer> {
             description = "Inject only these faults: ${COMPLETION-CANDIDATES}.")
     private @Nullable Set<FaultKind> kinds;
 
+    @Option(
+            names = "--examples",
+            paramLabel = "LANGUAGE",
+            split = ",",
+            description = "Run these example services instead of the Java library, one for each process, each with its"
+                    + " own sidecar: ${COMPLETION-CANDIDATES}.")
+    private List<ExampleService> services = List.of();
+
     @Option(names = "--story", description = "Print each fault when it starts and when it ends.")
     private boolean isStoryWanted;
 
@@ -139,6 +149,16 @@ public final class SoakCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(servers >= 1 && servers <= 9, "--servers must be from 1 to 9");
+        if (services.isEmpty()) {
+            require(
+                    kinds == null || kinds.stream().noneMatch(FaultKind::needsSidecar),
+                    "Sidecar faults require --examples");
+        } else {
+            require(
+                    !spec.commandLine().getParseResult().hasMatchedOption("--candidates"),
+                    "--examples has one candidate for each process: use --processes");
+            candidates = processes;
+        }
         require(processes >= 2 && processes <= candidates, "--processes must be 2 or more, and at most --candidates");
         require(candidates <= 10_000, "--candidates must be at most 10000");
         require(tickMillis >= 1 && timeoutMillis >= 2L * tickMillis, "--session-timeout must be two ticks or more");
@@ -151,6 +171,13 @@ public final class SoakCommand implements Callable<Integer> {
             Installation.prepare(err::println);
         }
         SoakSettings settings = settings();
+        for (ExampleService service : services) {
+            try {
+                service.prepare(settings.directory());
+            } catch (IOException e) {
+                require(false, "Cannot run the example " + service + ": " + e.getMessage() + ". Install its language.");
+            }
+        }
         out.printf(
                 "seed %d, %s: %d candidates in %d processes on %d servers of %s, tick %d ms, session timeout %d ms; files in %s%n",
                 settings.seed(),
@@ -188,6 +215,7 @@ public final class SoakCommand implements Callable<Integer> {
                 tickMillis,
                 timeoutMillis,
                 ignoresLeases,
+                services,
                 chosen.toAbsolutePath());
     }
 

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
@@ -30,7 +31,7 @@ final class SoakFaultInjector {
     private final SoakSettings settings;
     private final Random random;
     private final EnsembleProcess ensemble;
-    private final List<CandidateProcessHandle> crews;
+    private final List<CandidateHost> crews;
     private final LeadershipChecker witness;
     private final Consumer<String> story;
     private final Set<Object> ill = new HashSet<>();
@@ -46,7 +47,7 @@ final class SoakFaultInjector {
     SoakFaultInjector(
             SoakSettings settings,
             EnsembleProcess ensemble,
-            List<CandidateProcessHandle> crews,
+            List<CandidateHost> crews,
             LeadershipChecker witness,
             Consumer<String> story) {
         this.settings = settings;
@@ -121,14 +122,17 @@ final class SoakFaultInjector {
             case QUORUM_PAUSED -> pauseServers();
             case RESIGNED -> {
                 begins(kind, "the current leader");
-                crews.stream().filter(crew -> !ill.contains(crew)).forEach(CandidateProcessHandle::resign);
+                crews.stream().filter(crew -> !ill.contains(crew)).forEach(CandidateHost::resign);
             }
             default -> strikeCrew(kind);
         }
     }
 
     private FaultKind draw() {
-        List<FaultKind> kinds = settings.kinds().stream().sorted().toList();
+        List<FaultKind> kinds = settings.kinds().stream()
+                .filter(kind -> !kind.needsSidecar() || !settings.services().isEmpty())
+                .sorted()
+                .toList();
         int left = random.nextInt(kinds.stream().mapToInt(FaultKind::weight).sum());
         for (FaultKind kind : kinds) {
             left -= kind.weight();
@@ -148,9 +152,10 @@ final class SoakFaultInjector {
                 server.start();
             }
         }
-        for (CandidateProcessHandle crew : crews) {
-            if (!ill.contains(crew) && !crew.isAlive()) {
-                String how = crew + " exited unexpectedly with exit code " + crew.exitCode();
+        for (CandidateHost crew : crews) {
+            Optional<Integer> exitCode = crew.exitCode();
+            if (!ill.contains(crew) && exitCode.isPresent()) {
+                String how = crew + " exited unexpectedly with exit code " + exitCode.get();
                 story.accept(how + "; restarting it");
                 ended.add(how + "; see its log in " + settings.directory());
                 moments.add(System.nanoTime());
@@ -194,12 +199,6 @@ final class SoakFaultInjector {
         }
     }
 
-    private static void resume(CandidateProcessHandle crew) {
-        if (crew.isAlive()) {
-            crew.resume();
-        }
-    }
-
     private void pauseServers() {
         int millis = between(SHORTEST_FAULT_MILLIS, settings.timeoutMillis());
         if (areServersWell()) {
@@ -212,14 +211,14 @@ final class SoakFaultInjector {
     }
 
     private void strikeCrew(FaultKind kind) {
-        CandidateProcessHandle drawn = crews.get(random.nextInt(crews.size()));
+        CandidateHost drawn = crews.get(random.nextInt(crews.size()));
         boolean isLeaderWanted = random.nextInt(3) > 0;
         int millis = between(SHORTEST_FAULT_MILLIS, settings.timeoutMillis() * 5 / 2);
         String leader = witness.leader().orElse("");
-        CandidateProcessHandle crew = isLeaderWanted
+        CandidateHost crew = isLeaderWanted
                 ? crews.stream().filter(c -> c.has(leader)).findFirst().orElse(drawn)
                 : drawn;
-        if (ill.contains(crew) || (kind == FaultKind.CANDIDATES_KILLED && crew == crews.get(0))) {
+        if (ill.contains(crew) || (kind.endsProcess() && crew == crews.get(0))) {
             return;
         }
         begins(kind, crew.name());
@@ -230,14 +229,29 @@ final class SoakFaultInjector {
             }
             case CANDIDATES_PAUSED -> {
                 crew.pause();
-                later(millis, "resumes " + crew, crew, () -> resume(crew));
+                later(millis, "resumes " + crew, crew, crew::resume);
             }
             case CANDIDATES_SILENCED -> {
                 crew.silence();
                 later(millis, "reconnects " + crew, crew, crew::heal);
             }
-            default -> crew.breakConnections();
+            case CONNECTIONS_BROKEN -> crew.breakConnections();
+            default -> strikeSidecar(kind, (SidecarHost) crew, millis);
         }
+    }
+
+    private void strikeSidecar(FaultKind kind, SidecarHost host, int millis) {
+        if (kind == FaultKind.SIDECAR_PAUSED) {
+            host.pauseSidecar();
+            later(millis, "resumes the sidecar of " + host, host, host::resume);
+            return;
+        }
+        if (kind == FaultKind.SIDECAR_KILLED) {
+            host.killSidecar();
+        } else {
+            host.stopSidecar();
+        }
+        later(millis, "starts the sidecar of " + host, host, host::restartSidecar);
     }
 
     private void begins(FaultKind kind, String whom) {

@@ -26,7 +26,7 @@ public record SoakReport(
         long endNanos,
         boolean isWhole,
         int lineSize,
-        Growth<CandidateProcessHandle.Size> process,
+        Growth<CandidateHost.Size> process,
         Growth<Optional<Footprint>> servers) {
     /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
     private static final int MORE_THREADS = 12;
@@ -79,6 +79,10 @@ public record SoakReport(
     }
 
     private String sizes() {
+        if (process.before().heapBytes() < 0) {
+            return process.before().threads() + " threads in a sidecar, then "
+                    + process.after().threads();
+        }
         return String.format(
                 Locale.ROOT,
                 "%d threads, then %d; %.1f MB of heap after GC, then %.1f",

@@ -3,6 +3,7 @@ package io.matriarch.bench.soak;
 import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param tickMillis tickTime of the servers
  * @param timeoutMillis session timeout of all candidates, at least two ticks
  * @param ignoresLeases makes candidates lead for one second after their lease expires, to verify that this is detected
+ * @param services the examples that the processes run in turn, each with one candidate and a sidecar; empty for the Java library
  * @param directory the directory for server data and all logs
  */
 public record SoakSettings(
@@ -30,6 +32,7 @@ public record SoakSettings(
         int tickMillis,
         int timeoutMillis,
         boolean ignoresLeases,
+        List<ExampleService> services,
         Path directory) {
     static final int SYNC_LIMIT = 5;
 
