@@ -27,8 +27,13 @@ record ReceivedVote(PeerState state, Vote vote, long round, int version, boolean
         // can differ.
         // ZooKeeper then waits for its next resend. Joining is tentative (ELECTION-F6), so accepting them cannot affect
         // safety.
-        boolean isSameElection = round == leaderVote.round && vote.zxid().equals(leaderVote.vote.zxid());
         return vote.leader().equals(leaderVote.vote.leader())
-                && (isExactlyOneOld || isSameElection || vote.peerEpoch() == leaderVote.vote.peerEpoch());
+                && (isExactlyOneOld || isOfSameElection(leaderVote) || vote.peerEpoch() == leaderVote.vote.peerEpoch());
+    }
+
+    boolean isOfSameElection(ReceivedVote other) {
+        return round == other.round
+                && vote.leader().equals(other.vote.leader())
+                && vote.zxid().equals(other.vote.zxid());
     }
 }

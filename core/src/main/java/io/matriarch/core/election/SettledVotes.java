@@ -57,7 +57,18 @@ final class SettledVotes {
                 && leaderVote.state() == PeerState.LEADING
                 && leaderVote.vote().leader().equals(leader)
                 && isBacked(leaderVote);
-        return isEstablished ? new Decision(leaderVote.vote(), leaderVote.round(), DecisionRule.LEADER_WORD) : null;
+        return isEstablished ? new Decision(newest(leaderVote), leaderVote.round(), DecisionRule.LEADER_WORD) : null;
+    }
+
+    /** The leader's report may predate its new epoch, which its followers already report (ELECTION-3.4). */
+    private Vote newest(ReceivedVote leaderVote) {
+        Vote newest = leaderVote.vote();
+        for (ReceivedVote other : votes.values()) {
+            if (other.isOfSameElection(leaderVote) && other.vote().peerEpoch() > newest.peerEpoch()) {
+                newest = other.vote();
+            }
+        }
+        return newest;
     }
 
     /** Whether {@code leader} reported LEADING but no longer has the support of a quorum. */
