@@ -94,8 +94,12 @@ class JobRecoveryTest extends TwoSessions {
     }
 
     private void awaitFollower() throws Exception {
-        Polling.until(() -> server.watchedPaths(PATH).stream().anyMatch(path -> path.contains("/instances/"))
-                && operator.getChildren(PATH + "/instances", false).size() == 2);
+        // The leader watches its own znode, so only a watch on both znodes shows that the follower has read its
+        // predecessor.
+        Polling.until(() -> server.watchedPaths(PATH).stream()
+                        .filter(path -> path.contains("/instances/"))
+                        .count()
+                == 2);
     }
 
     @Test
