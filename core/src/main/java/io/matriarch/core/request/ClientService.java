@@ -214,8 +214,16 @@ public final class ClientService {
         endReadOnly("the quorum is available again");
         serving.through(through);
         keeper.logChange();
-        boolean isInDoubt = lost != null && through.mayYetPropose(lost);
         sessions.local().startClocks(now);
+        // A held request would otherwise overtake those of its connection that are not resent yet, and be resent with
+        // them.
+        intake.runAheadOfHeld(now, () -> resolveRequestsInDoubt(now, through));
+        memory.enforce(now);
+    }
+
+    /** Closes the connections that cannot continue under the new leader, and forwards the unresolved requests of the others again. */
+    private void resolveRequestsInDoubt(Now now, Upstream through) {
+        boolean isInDoubt = lost != null && through.mayYetPropose(lost);
         for (ClientConnection link : connections.copy()) {
             if (link.phase == ClientConnection.Phase.ESTABLISHED && !sessions.isKnown(link.sessionId)) {
                 connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " ended");
@@ -228,11 +236,7 @@ public final class ClientService {
         if (!isInDoubt) {
             orphans.clear();
         }
-        for (ClientConnection link : connections.copy()) {
-            pipeline.resend(link);
-            intake.takeHeld(now, link);
-        }
-        memory.enforce(now);
+        connections.copy().forEach(pipeline::resend);
     }
 
     /** Stops serving and holds the connections. Forwarded requests are now in doubt. */

@@ -15,6 +15,7 @@ final class FrameIntake {
     private final RequestPipeline pipeline;
     private final RequestBacklog backlog;
     private final SendWindow window;
+    private boolean isSuspended;
 
     FrameIntake(
             ServingState serving,
@@ -72,6 +73,15 @@ final class FrameIntake {
         }
     }
 
+    /** Runs {@code action} while no held frame proceeds, even if a request completes within it. Then resumes all connections. */
+    void runAheadOfHeld(Now now, Runnable action) {
+        isSuspended = true;
+        action.run();
+        isSuspended = false;
+        takeAllHeld(now);
+        sendToWaiting(now);
+    }
+
     void takeAllHeld(Now now) {
         connections.copy().forEach(link -> takeHeld(now, link));
     }
@@ -86,6 +96,9 @@ final class FrameIntake {
 
     /** Sends the replies that are due, and processes held frames until one has to wait. */
     void takeHeld(Now now, ClientConnection link) {
+        if (isSuspended) {
+            return;
+        }
         if (serving.serves(now, link)) {
             pipeline.answerDue(now, link);
         }
@@ -105,6 +118,9 @@ final class FrameIntake {
 
     /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */
     void sendToWaiting(Now now) {
+        if (isSuspended) {
+            return;
+        }
         ClientConnection waiting = window.nextWaiting(pipeline::currentCost);
         while (waiting != null) {
             window.sendWaiting(waiting);
@@ -115,7 +131,7 @@ final class FrameIntake {
     }
 
     private void takeTurns(Now now) {
-        ClientConnection next = backlog.throttle().next();
+        ClientConnection next = isSuspended ? null : backlog.throttle().next();
         while (next != null) {
             takeHeld(now, next);
             next = backlog.throttle().next();

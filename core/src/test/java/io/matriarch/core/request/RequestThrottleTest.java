@@ -80,6 +80,25 @@ class RequestThrottleTest {
         assertThat(third.heard()).containsExactly("#1 0 /c");
     }
 
+    /** Simulator seed 98002088. */
+    @Test
+    void aWriteThatWaitsForItsTurn_doesNotOvertakeTheResentWritesOfItsConnection() {
+        Server server = server(writes(2, 0, false));
+        server.mayYetPropose = false;
+        TestClient syncing = server.connected();
+        TestClient writer = server.connected();
+        syncing.send(1, OpCode.SYNC, new Request.Sync("/").encode());
+        writer.create("/a");
+        writer.create("/a/b");
+        server.clientService.suspend(server.now(), "test");
+        server.loseOutcomes();
+        server.preparation = new TxnPreparation(server.tree, true);
+        server.syncsWithinCall = true;
+        server.clientService.serve(server.now(), server);
+        server.settle();
+        assertThat(writer.heard()).containsExactly("#1 0 /a", "#2 0 /a/b");
+    }
+
     @Test
     void aLostLeader_losesNoTurn() {
         Server server = server(writes(1, 0, false));

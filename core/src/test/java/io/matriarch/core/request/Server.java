@@ -38,6 +38,9 @@ final class Server implements Upstream {
     /** Whether what it was given before it was suspended may be under way still. */
     boolean mayYetPropose = true;
 
+    /** Responds to a sync like a leader that has nothing to commit. */
+    boolean syncsWithinCall;
+
     /** Whether the leader is one of ours. */
     boolean revalidatesBehindWrites;
 
@@ -178,7 +181,11 @@ final class Server implements Upstream {
 
     @Override
     public void sync(long sessionId, int cxid, Bytes body) {
-        outcomes.add(() -> clientService.synced(now()));
+        if (syncsWithinCall) {
+            clientService.synced(now());
+        } else {
+            outcomes.add(() -> clientService.synced(now()));
+        }
     }
 
     @Override
