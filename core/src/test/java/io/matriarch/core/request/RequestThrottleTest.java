@@ -89,14 +89,14 @@ class RequestThrottleTest {
         TestClient writer = server.connected();
         syncing.send(1, OpCode.SYNC, new Request.Sync("/").encode());
         writer.create("/a");
-        writer.create("/a/b");
+        writer.create("/b");
         server.clientService.suspend(server.now(), "test");
         server.loseOutcomes();
         server.preparation = new TxnPreparation(server.tree, true);
         server.syncsWithinCall = true;
         server.clientService.serve(server.now(), server);
         server.settle();
-        assertThat(writer.heard()).containsExactly("#1 0 /a", "#2 0 /a/b");
+        assertThat(writer.heard()).containsExactly("#1 0 /a", "#2 0 /b");
     }
 
     @Test
