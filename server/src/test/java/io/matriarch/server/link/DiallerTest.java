@@ -86,7 +86,8 @@ class DiallerTest {
 
     @Test
     void nameIsLookedUpForEachDial() throws Exception {
-        try (ServerSocket good = new ServerSocket(0, 9, InetAddress.getByName("127.0.0.2"))) {
+        // The port must also be free on 127.0.0.1, which the kernel does not ensure for a port that it chooses.
+        try (ServerSocket good = new ServerSocket(FreePorts.next(), 9, InetAddress.getByName("127.0.0.2"))) {
             HostPort moving = new HostPort("moving.example", good.getLocalPort());
             assertThat(dial(moving).get()).isEqualTo("host moving.example is not known; refused: false");
             meanings.put("moving.example", InetAddress.getLoopbackAddress());
