@@ -19,6 +19,9 @@ final class CommandRunner {
     private final @Nullable Duration grace;
     private final Consumer<String> errorOutput;
 
+    /** Held while a run starts. A process runs before {@link #running} refers to it, and must get the signals of that interval. */
+    private final Object starting = new Object();
+
     private volatile @Nullable CommandProcess running;
     private volatile boolean isClosed;
     private volatile int lastStatus = TERMINATED;
@@ -58,14 +61,18 @@ final class CommandRunner {
         builder.environment().put("MATRIARCH_TERM", Long.toString(leadership.term()));
         builder.environment().put("MATRIARCH_FENCING_TOKEN", Long.toString(leadership.fencingToken()));
         builder.environment().putAll(variables);
-        CommandProcess started = new CommandProcess(builder, mark, leadership, guard, errorOutput);
-        running = started;
-        return started;
+        synchronized (starting) {
+            running = new CommandProcess(builder, mark, leadership, guard, errorOutput);
+            return running;
+        }
     }
 
     /** Sends a signal to the current run, if there is one. Does not wait for a stop that is in progress. */
     void signal(String name) {
-        CommandProcess current = running;
+        CommandProcess current;
+        synchronized (starting) {
+            current = running;
+        }
         if (current != null) {
             current.signal(name);
         }

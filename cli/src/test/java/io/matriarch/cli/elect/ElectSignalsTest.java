@@ -38,6 +38,13 @@ class ElectSignalsTest {
         standby.await("^runs$");
     }
 
+    /** The signal arrives while elect is still recording the new process. */
+    @Test
+    void aSignalRightAfterTheStartReachesTheCommand() throws Exception {
+        RunningElect leader = fixture.elect("trap 'exit 7' USR1; kill -USR1 $PPID; " + IDLE);
+        assertThat(leader.status()).isEqualTo(7);
+    }
+
     /** The worker needs longer than the session timeout, and would report a signal. */
     @Test
     void aVoluntaryStopLetsTheMainProcessDrainItsWorkers() throws Exception {
