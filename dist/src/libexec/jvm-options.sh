@@ -62,7 +62,8 @@ if [ "$major" -ge 25 ]; then
     # Without this option, the JVM prints four warnings when JLine or Netty loads its native library. It must also match the cache.
     headers="$headers --enable-native-access=ALL-UNNAMED"
     learning=$headers
-    sharing="-Xlog:aot=off -Xlog:cds=off"
+    archive_log_off=aot=off,cds=off
+    sharing=-Xlog:$archive_log_off
     busy_seconds=2
     # The JVM fails to start with two archives, and an archive for another object layout is slower than none.
     case $user_options in
@@ -77,7 +78,8 @@ else
     # the JVM does not support these options, no archive is created and they are never used.
     in_place="-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
     learning="$serial $c1_only $in_place"
-    sharing="$in_place -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off"
+    archive_log_off=cds=off,cds+dynamic=off
+    sharing="$in_place -Xshare:auto -Xlog:$archive_log_off"
     busy_seconds=0
 fi
 
@@ -179,7 +181,10 @@ case $command in
     simulate | history) options=$serial ;;
     bench | soak) options= ;;
     # Standard output belongs to elect's command. A small young generation keeps these long-running processes small.
-    elect | sidecar) options="$serial $c1_only -XX:+DisplayVMOutputToStderr -XX:MaxNewSize=8m -XX:+ExitOnOutOfMemoryError" ;;
+    elect | sidecar)
+        options="$serial $c1_only -XX:MaxNewSize=8m -XX:+ExitOnOutOfMemoryError"
+        options="$options -XX:+DisplayVMOutputToStderr -Xlog:all=off -Xlog:all=warning,$archive_log_off:stderr"
+        ;;
     *) options="$serial $c1_only" ;;
 esac
 

@@ -120,6 +120,22 @@ class LauncherLocaleTest {
         }
     }
 
+    /** The command checks that it does not inherit the ignored signals. */
+    @Test
+    void electIgnoresSignalsForItsCommandWhileTheJvmStarts_andKeepsJvmWarningsOffStandardOutput() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1)) {
+            run(7, """
+                    mkdir -p jdk/bin
+                    echo 'for s in USR1 USR2 ALRM; do kill -s $s $$; done; exec '"$JAVA_HOME"'/bin/java "$@"' > jdk/bin/java
+                    chmod +x jdk/bin/java
+                    JAVA_HOME=$PWD/jdk JVMFLAGS=-Xlog:gc+safepoint+heap+os sh bin/installation elect --servers %s -- sh -c '
+                        n=4; trap "n=\\$((n + 1))" USR1 USR2 ALRM
+                        for s in USR1 USR2 ALRM; do kill -s $s $$; done; exit $n' > stdout
+                    """.formatted(ensemble.connectString()));
+        }
+        assertThat(directory.resolve("stdout")).isEmptyFile();
+    }
+
     @Test
     void undecodableArgument_isRejected() throws Exception {
         assertThat(run(2, "sh bin/installation log \"$(printf 'caf\\351')\"")).contains("argument 2", "UTF-8");
