@@ -151,6 +151,10 @@ class ReconfigTest {
         ensemble.servers().forEach(ServerProcess::kill);
         for (ServerProcess server : ensemble.servers()) {
             server.startAs(server.flavor() == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE);
+            // A fourth vote that arrives as three ZooKeeper servers decide splits them until initLimit expires.
+            if (server.sid() == 3) {
+                ensemble.awaitServing(Clients.SERVING_BOUND);
+            }
         }
         ensemble.awaitServing(Clients.SERVING_BOUND);
         for (ServerProcess server : ensemble.servers()) {
