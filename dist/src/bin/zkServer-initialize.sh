@@ -47,7 +47,9 @@ pid=$(cat "${ZOOPIDFILE:-$data/zookeeper_server.pid}" 2> /dev/null)
 if [ -n "$pid" ] && kill -0 "$pid" 2> /dev/null; then fail "A server (process $pid) is using $data; stop it first"; fi
 
 for directory in "$data" ${log:+"$log"}; do
-    if [ -d "$directory/version-2" ] && [ -z "$force" ]; then
+    if [ -e "$directory/manifest.json" ] && [ -e "$directory/backup.lock" ]; then
+        fail "$directory is a backup; set another directory in $ZOOCFG, or delete its manifest.json and backup.lock"
+    elif [ -d "$directory/version-2" ] && [ -z "$force" ]; then
         fail "ZooKeeper data directory already exists at $directory (or use --force to delete its contents)"
     fi
 done

@@ -20,6 +20,17 @@ class ZooKeeperBackupTest {
     static final Servers SERVERS = Servers.onDemand();
 
     @Test
+    void singleBackups_fetchOnlyTheMissingTransactions(@TempDir Path directory) throws Exception {
+        EnsembleProcess ensemble = SERVERS.start("single", List.of(Flavor.APACHE, Flavor.APACHE));
+        String[] backUp = {"backup", "--json", "--servers", ensemble.connectString(), "--to", directory + "/backup"};
+        assertThat(CommandRun.of(backUp).text()).contains("\"tree\"");
+        assertThat(CommandRun.of(backUp).text())
+                .contains("\"resumed\"", "\"finished\"")
+                .doesNotContain("\"tree\"");
+        ensemble.close();
+    }
+
+    @Test
     void follow_holdsEveryWriteAcrossALeaderChangeAndAKill(@TempDir Path directory) throws Exception {
         EnsembleProcess ensemble =
                 SERVERS.create("apache", List.of(Flavor.APACHE, Flavor.APACHE), UnaryOperator.identity());

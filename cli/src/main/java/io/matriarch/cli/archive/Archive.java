@@ -127,6 +127,14 @@ public final class Archive {
         return history.logs();
     }
 
+    /** Whether the source is known to end with its newest snapshot: by Matriarch's durability mark, or because a restore wrote it. */
+    public boolean needsNoLog() {
+        Zxid newest = snapshots().get(snapshots().size() - 1).zxidOrZero();
+        return history.highWater().equals(Zxid.NONE)
+                ? ensemble().isKnown() && newest.equals(Zxid.of(ensemble().recoveryEpoch(), 0))
+                : !history.highWater().isAfter(newest);
+    }
+
     /** The ensemble that the history belongs to; {@link EnsembleId#NONE} if unknown. */
     public EnsembleId ensemble() {
         return manifest == null ? history.ensemble() : manifest.ensemble();

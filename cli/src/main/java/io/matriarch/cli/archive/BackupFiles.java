@@ -3,6 +3,7 @@ package io.matriarch.cli.archive;
 import io.matriarch.cli.archive.BackupManifest.Log;
 import io.matriarch.cli.archive.BackupManifest.Snapshot;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.LogScan;
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * copying tool lists a directory before it reads the files, so a copy that has a marker must also have that data.
  */
 public final class BackupFiles {
-    /** The file that the writer of a backup locks. */
-    public static final String LOCK = "backup.lock";
-
     private static final String MARKER = "complete.";
     private static final int HEX = 16;
 
@@ -102,7 +100,7 @@ public final class BackupFiles {
 
     /** Returns whether {@code directory} is a backup, even one that has lost its manifest. */
     static boolean isBackup(Path directory) {
-        return BackupManifest.existsIn(directory) || Files.exists(directory.resolve(LOCK));
+        return BackupManifest.existsIn(directory) || Files.exists(directory.resolve(BackupGuard.LOCK));
     }
 
     private void check(Snapshot snapshot) throws IOException {

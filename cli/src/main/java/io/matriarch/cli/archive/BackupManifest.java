@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -31,16 +32,25 @@ import java.util.regex.Pattern;
  * @param snapshots the snapshots, oldest first
  * @param logs the logs, oldest first
  * @param expired the files that await deletion, each with the time at which it left the lists
+ * @param retainMillis the retention period; {@link #NO_RETENTION} in a backup of the first release, which did not store it
  */
 public record BackupManifest(
-        EnsembleId ensemble, long currentMillis, List<Snapshot> snapshots, List<Log> logs, Map<String, Long> expired) {
-    public static final String FILE_NAME = "manifest.json";
+        EnsembleId ensemble,
+        long currentMillis,
+        List<Snapshot> snapshots,
+        List<Log> logs,
+        Map<String, Long> expired,
+        long retainMillis) {
+    public static final long NO_RETENTION = -1;
+
+    public static final String FILE_NAME = BackupGuard.MANIFEST;
 
     /** The subdirectory that holds the snapshots and logs. */
     public static final String DATA_DIRECTORY = "version-2";
 
     /** The manifest of a backup that has no data yet. */
-    public static final BackupManifest EMPTY = new BackupManifest(EnsembleId.NONE, 0, List.of(), List.of(), Map.of());
+    public static final BackupManifest EMPTY =
+            new BackupManifest(EnsembleId.NONE, 0, List.of(), List.of(), Map.of(), NO_RETENTION);
 
     private static final int FORMAT = 1;
     private static final int HEX = 16;
@@ -51,8 +61,10 @@ public record BackupManifest(
      * A snapshot of the tree after exactly {@code zxid}.
      *
      * @param timeMillis a time at which the tree had this state
+     * @param takenMillis the time of the snapshot by the backup's clock
+     * @param modifiedMillis the newest mtime in the tree, which is by the servers' clock
      */
-    public record Snapshot(Zxid zxid, long timeMillis, long sizeBytes) {
+    public record Snapshot(Zxid zxid, long timeMillis, long sizeBytes, long takenMillis, long modifiedMillis) {
         public String name() {
             return "snapshot." + Long.toHexString(zxid.value());
         }
@@ -75,6 +87,12 @@ public record BackupManifest(
         snapshots = List.copyOf(snapshots);
         logs = List.copyOf(logs);
         expired = Map.copyOf(expired);
+    }
+
+    /** Returns a manifest of the same backup with other files. */
+    public BackupManifest withFiles(
+            List<Snapshot> otherSnapshots, List<Log> otherLogs, Map<String, Long> otherExpired) {
+        return new BackupManifest(ensemble, currentMillis, otherSnapshots, otherLogs, otherExpired, retainMillis);
     }
 
     /** Returns whether {@code directory} has a manifest, which distinguishes a backup from a data directory. */
@@ -130,7 +148,13 @@ public record BackupManifest(
         List<Snapshot> snapshots = new ArrayList<>();
         Zxid before = Zxid.NONE;
         for (JsonNode one : array(root, "snapshots")) {
-            Snapshot snapshot = new Snapshot(zxid(one, "zxid"), number(one, "timeMillis"), number(one, "sizeBytes"));
+            long timeMillis = number(one, "timeMillis");
+            Snapshot snapshot = new Snapshot(
+                    zxid(one, "zxid"),
+                    timeMillis,
+                    number(one, "sizeBytes"),
+                    numberOr(one, "takenMillis", timeMillis),
+                    numberOr(one, "modifiedMillis", timeMillis));
             require(snapshot.zxid().isAfter(before), snapshot.name() + " is out of order");
             before = snapshot.zxid();
             snapshots.add(snapshot);
@@ -159,13 +183,21 @@ public record BackupManifest(
             expired.put(name, number(one, "timeMillis"));
         }
         return new BackupManifest(
-                new EnsembleId(hex(root, "ensembleId", "")), number(root, "currentMillis"), snapshots, logs, expired);
+                new EnsembleId(hex(root, "ensembleId", "")),
+                number(root, "currentMillis"),
+                snapshots,
+                logs,
+                expired,
+                numberOr(root, "retainMillis", NO_RETENTION));
     }
 
     /** Returns the content of the file. */
     public String toJson() {
         ObjectNode root = new ObjectMapper().createObjectNode();
         root.put("format", FORMAT).put("ensembleId", ensemble.toString()).put("currentMillis", currentMillis);
+        if (retainMillis != NO_RETENTION) {
+            root.put("retainMillis", retainMillis);
+        }
         ArrayNode snapshotArray = root.putArray("snapshots");
         for (Snapshot snapshot : snapshots) {
             snapshotArray
@@ -173,7 +205,9 @@ public record BackupManifest(
                     .put("file", snapshot.name())
                     .put("zxid", snapshot.zxid().toString())
                     .put("timeMillis", snapshot.timeMillis())
-                    .put("sizeBytes", snapshot.sizeBytes());
+                    .put("sizeBytes", snapshot.sizeBytes())
+                    .put("takenMillis", snapshot.takenMillis())
+                    .put("modifiedMillis", snapshot.modifiedMillis());
         }
         ArrayNode logArray = root.putArray("logs");
         for (Log log : logs) {
@@ -203,6 +237,10 @@ public record BackupManifest(
                 node.isIntegralNumber() && node.canConvertToLong() && node.longValue() >= 0,
                 "'" + field + "' is missing or is not a non-negative integer");
         return node.longValue();
+    }
+
+    private static long numberOr(JsonNode parent, String field, long absent) {
+        return parent.has(field) ? number(parent, field) : absent;
     }
 
     private static Zxid zxid(JsonNode parent, String field) {

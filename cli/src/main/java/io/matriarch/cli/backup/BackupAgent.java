@@ -9,6 +9,7 @@ import io.matriarch.cli.ensemble.observer.QuorumConnector;
 import io.matriarch.wire.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class BackupAgent {
     private @Nullable Target target;
     private long lastLeader = -1;
     private boolean wantsTree;
+    private boolean isTreeOnlyProof;
     private int inconsistentTrees;
     private int failures;
     private int diskFailures;
@@ -72,7 +74,7 @@ final class BackupAgent {
         this.settings = settings;
         this.report = report;
         this.listener = listener;
-        catalog = new BackupCatalog(directory, settings.retention(), settings.clock());
+        catalog = new BackupCatalog(directory, settings, report);
         catalog.deleteTemporary();
         listener.accept(catalog.manifest());
     }
@@ -97,7 +99,8 @@ final class BackupAgent {
             }
         }
         if (!settings.isFollowing()) {
-            throw new BackupException("stopped before the backup was complete");
+            throw new BackupException(
+                    "stopped before the backup was current. What it already held is intact. Run the command again.");
         }
         return catalog.manifest();
     }
@@ -140,8 +143,10 @@ final class BackupAgent {
     private boolean transfer(ObserverConnection leader, BackupWriter writer, QuorumConnector connector)
             throws IOException, InterruptedException {
         LeaderStream stream = new LeaderStream(leader, directory, catalog.manifest(), writer, report, settings);
-        LeaderStream.Outcome outcome = stream.synchronize(wantsTree, inconsistentTrees >= MAX_INCONSISTENT_TREES);
+        LeaderStream.Outcome outcome =
+                stream.synchronize(wantsTree, isTreeOnlyProof, inconsistentTrees >= MAX_INCONSISTENT_TREES);
         wantsTree = outcome != LeaderStream.Outcome.CURRENT;
+        isTreeOnlyProof = outcome == LeaderStream.Outcome.UNPROVEN;
         inconsistentTrees = outcome == LeaderStream.Outcome.INCONSISTENT ? inconsistentTrees + 1 : 0;
         if (wantsTree) {
             return false;
@@ -201,9 +206,12 @@ final class BackupAgent {
     /** Returns to the state in the manifest on disk, and frees what space it can. */
     private void recoverDisk(@Nullable IOException failure) throws InterruptedException {
         String problem = "cannot write to " + directory.root() + ": " + BackupReport.describe(failure)
-                + ". What the backup already holds is intact. Check the disk, free space, or lower --retain.";
+                + ". What the backup already holds is intact. "
+                + (failure instanceof AccessDeniedException
+                        ? BackupDirectory.ownerAdvice(directory.root())
+                        : "Check the disk, free space, or lower --retain.");
         try {
-            catalog = new BackupCatalog(directory, settings.retention(), settings.clock());
+            catalog = new BackupCatalog(directory, settings, report);
             catalog.reclaim();
         } catch (IOException e) {
             // Records after the listed ones may remain in the last log, and a new log would repeat them.

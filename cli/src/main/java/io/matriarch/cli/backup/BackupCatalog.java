@@ -8,6 +8,7 @@ import io.matriarch.storage.FileSystem;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +22,14 @@ final class BackupCatalog {
     private static final long MARKER_EVERY_MILLIS = 3_600_000;
 
     private final BackupDirectory directory;
-    private final Retention retention;
     private final LongSupplier clock;
+    private final BackupReport report;
+    private final long retainMillis;
     private BackupManifest manifest;
+
+    /** The manifest on disk. */
+    private BackupManifest written;
+
     private long markedMillis;
 
     /**
@@ -31,18 +37,45 @@ final class BackupCatalog {
      *
      * @throws BackupException if the backup is damaged
      */
-    BackupCatalog(BackupDirectory directory, Retention retention, LongSupplier clock) throws IOException {
+    BackupCatalog(BackupDirectory directory, BackupSettings settings, BackupReport report) throws IOException {
         this.directory = directory;
-        this.retention = retention;
-        this.clock = clock;
+        this.clock = settings.clock();
+        this.report = report;
         try {
-            manifest = retention.apply(BackupManifest.read(directory.root()), clock.getAsLong());
+            written = BackupManifest.read(directory.root());
+            manifest = withoutPurged(written);
+            retainMillis = settings.retention().periodOf(manifest);
+            manifest =
+                    Retention.apply(with(manifest.ensemble(), manifest.currentMillis(), null, null), clock.getAsLong());
             BackupFiles.requireAll(directory.root(), manifest);
+        } catch (AccessDeniedException e) {
+            throw e;
         } catch (IOException e) {
             throw new BackupException(e.getMessage() + " To continue backing up, use a new directory.");
         }
+        if (retainMillis == BackupManifest.NO_RETENTION) {
+            report.warning(
+                    "nothing expires, because the backup has no stored retention period. Specify --retain once.");
+        }
         deleteUnlisted();
         adoptTail();
+    }
+
+    /** Drops the oldest snapshots if another program, such as ZooKeeper's purge, has deleted them. The rest is still a backup. */
+    private BackupManifest withoutPurged(BackupManifest listed) throws IOException {
+        Set<String> present = Set.copyOf(directory.names());
+        int first = 0;
+        while (first < listed.snapshots().size()
+                && !present.contains(listed.snapshots().get(first).name())) {
+            first++;
+        }
+        if (first == 0 || first == listed.snapshots().size()) {
+            return listed;
+        }
+        report.warning(
+                "another program has deleted " + listed.snapshots().get(0).name() + " from " + directory.root()
+                        + ". Only --retain may remove the files of a backup.");
+        return Retention.startingAt(listed, first, clock.getAsLong());
     }
 
     /** Lists the records that a killed writer appended after its last manifest, and removes a torn record after them. */
@@ -70,14 +103,29 @@ final class BackupCatalog {
     /** Lists a new snapshot and a new or longer log, which must be durable, and applies the retention period. */
     void update(EnsembleId ensemble, long currentMillis, @Nullable Snapshot snapshot, @Nullable Log log)
             throws IOException {
-        BackupManifest next = retention.apply(with(ensemble, currentMillis, snapshot, log), clock.getAsLong());
-        directory.writeManifest(next);
+        BackupManifest next = Retention.apply(with(ensemble, currentMillis, snapshot, log), clock.getAsLong());
+        write(next);
         boolean hasOtherFiles = !namesIn(next).equals(namesIn(manifest));
         manifest = next;
-        if (hasOtherFiles || clock.getAsLong() - markedMillis >= MARKER_EVERY_MILLIS) {
+        if (hasOtherFiles || Math.abs(clock.getAsLong() - markedMillis) >= MARKER_EVERY_MILLIS) {
             mark();
             deleteUnlisted();
         }
+    }
+
+    private void write(BackupManifest next) throws IOException {
+        directory.writeManifest(next);
+        if (written.retainMillis() != BackupManifest.NO_RETENTION && written.retainMillis() != next.retainMillis()) {
+            report.retentionChanged(written.retainMillis(), next.retainMillis());
+        }
+        if (!written.snapshots().isEmpty()
+                && next.snapshots()
+                        .get(0)
+                        .zxid()
+                        .isAfter(written.snapshots().get(0).zxid())) {
+            report.expired(written.snapshots().get(0), next.snapshots().get(0));
+        }
+        written = next;
     }
 
     private BackupManifest with(
@@ -92,7 +140,7 @@ final class BackupCatalog {
             logs.removeIf(listed -> listed.first().equals(log.first()));
             logs.add(log);
         }
-        return new BackupManifest(ensemble, currentMillis, snapshots, logs, manifest.expired());
+        return new BackupManifest(ensemble, currentMillis, snapshots, logs, manifest.expired(), retainMillis);
     }
 
     /** Records that every later copy must reach the last listed zxid. */
@@ -108,11 +156,10 @@ final class BackupCatalog {
 
     /** Frees space: deletes the expired files without waiting for the grace period, and only then writes the manifest. */
     void reclaim() throws IOException {
-        manifest = new BackupManifest(
-                manifest.ensemble(), manifest.currentMillis(), manifest.snapshots(), manifest.logs(), Map.of());
+        manifest = manifest.withFiles(manifest.snapshots(), manifest.logs(), Map.of());
         deleteUnlisted();
         try {
-            directory.writeManifest(manifest);
+            write(manifest);
         } catch (IOException stillFull) {
             // The next update fails too, and reports it.
         }

@@ -16,6 +16,8 @@ import io.matriarch.storage.RealFileSystem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -105,11 +107,11 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--retain",
             paramLabel = "TIME",
-            defaultValue = "7d",
             converter = TimeSpan.class,
             description =
-                    "Keep every state of this period restorable, and delete older files (default: ${DEFAULT-VALUE}).")
-    private long retainMillis;
+                    "Keep every state of this period restorable, and delete older files. The backup stores the period"
+                            + " (default: the stored one, or 7d for a new backup).")
+    private @Nullable Long retainMillis;
 
     @Option(
             names = "--snapshot-every",
@@ -193,7 +195,9 @@ public final class BackupCommand implements Callable<Integer> {
             report.error(String.valueOf(e.getMessage()));
             return e.exitCode();
         } catch (IOException e) {
-            report.error(BackupReport.describe(e));
+            boolean isDenied = e instanceof AccessDeniedException && target != null && Files.exists(target);
+            report.error(BackupReport.describe(e)
+                    + (isDenied ? ". " + BackupDirectory.ownerAdvice(Objects.requireNonNull(target)) : ""));
         } catch (InterruptedException e) {
             report.error("interrupted");
         } catch (OutOfMemoryError e) {
@@ -235,7 +239,7 @@ public final class BackupCommand implements Callable<Integer> {
                 isFollowing,
                 allowsRestored,
                 snapshotEveryMillis,
-                new Retention(retainMillis),
+                new Retention(retainMillis, !allowsRestored),
                 System::currentTimeMillis);
         long maxAge = maxAgeMillis != null ? maxAgeMillis : isFollowing ? FOLLOW_MAX_AGE_MILLIS : ONCE_MAX_AGE_MILLIS;
         Thread hook = new Thread(this::stopAndWait, "backup-stop");

@@ -1,7 +1,8 @@
 package io.matriarch.cli.backup;
 
-import io.matriarch.cli.archive.BackupFiles;
 import io.matriarch.cli.archive.BackupManifest;
+import io.matriarch.cli.terminal.ShellWords;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.TolerantFileSystem;
@@ -11,20 +12,25 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A backup directory that is locked for writing. Its files are accessible only to their owner from the moment of their creation. */
 final class BackupDirectory implements Closeable {
     static final String TMP = ".tmp";
 
-    private static final String LOCK = BackupFiles.LOCK;
+    private static final String ROOT_USER = "root";
+    private static final String LOCK = BackupGuard.LOCK;
 
     /** The entries of a directory that counts as empty. An interrupted first start leaves the first two. */
     private static final Set<String> IGNORED = Set.of(LOCK, BackupManifest.FILE_NAME + TMP, "lost+found");
@@ -39,14 +45,31 @@ final class BackupDirectory implements Closeable {
         this.lock = lock;
     }
 
-    private static FileSystem withPrivateFiles(FileSystem platform) {
+    private static FileSystem withPrivateFiles(FileSystem platform, @Nullable PosixFileAttributes owner) {
         return new ForwardingFileSystem(platform) {
             @Override
             public WritableFile openForWriting(String path) throws IOException {
-                openPrivate(Path.of(path)).close();
+                createPrivate(Path.of(path), owner);
                 return super.openForWriting(path);
             }
         };
+    }
+
+    /** Returns the owner of another user's backup if this process is root's, whose files that user could not read; otherwise null. */
+    private static @Nullable PosixFileAttributes otherOwner(Path root) throws IOException {
+        Path data = root.resolve(BackupManifest.DATA_DIRECTORY);
+        if (!System.getProperty("user.name", "").equals(ROOT_USER) || !isPosix(root) || !Files.exists(data)) {
+            return null;
+        }
+        PosixFileAttributes attributes =
+                Files.readAttributes(data, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        return attributes.owner().getName().equals(ROOT_USER) ? null : attributes;
+    }
+
+    /** Returns the fix for a denied access to the backup in {@code root}. */
+    static String ownerAdvice(Path root) {
+        return "Run the command as the owner of the files. If a run with sudo has left files of root, run: sudo chown -R "
+                + System.getProperty("user.name") + " " + ShellWords.quoted(root);
     }
 
     /**
@@ -56,8 +79,10 @@ final class BackupDirectory implements Closeable {
      */
     static BackupDirectory open(Path root, FileSystem platform, Consumer<String> warnings) throws IOException {
         requireBackupOrEmpty(root);
-        FileSystem files = new TolerantFileSystem(withPrivateFiles(platform), warnings);
+        PosixFileAttributes owner = otherOwner(root);
+        FileSystem files = new TolerantFileSystem(withPrivateFiles(platform, owner), warnings);
         files.createDirectories(root.toString());
+        createPrivate(root.resolve(LOCK), owner);
         BackupDirectory directory = new BackupDirectory(root, files, lock(root, files));
         try {
             if (!BackupManifest.existsIn(root)) {
@@ -93,7 +118,6 @@ final class BackupDirectory implements Closeable {
     }
 
     private static Closeable lock(Path root, FileSystem files) throws IOException {
-        openPrivate(root.resolve(LOCK)).close();
         Closeable lock = files.tryLock(root.resolve(LOCK).toString());
         if (lock == null) {
             throw new BackupException("another backup command is writing to " + root + " and has locked " + LOCK
@@ -106,13 +130,29 @@ final class BackupDirectory implements Closeable {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
-    private static FileChannel openPrivate(Path file) throws IOException {
+    private static void createPrivate(Path file, @Nullable PosixFileAttributes owner) throws IOException {
         FileAttribute<?>[] attributes = isPosix(file)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
                 }
                 : new FileAttribute<?>[0];
-        return FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes);
+        if (owner == null) {
+            FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), attributes)
+                    .close();
+            return;
+        }
+        // Root must not follow a link that the other user has placed.
+        FileChannel.open(
+                        file,
+                        Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+                        attributes)
+                .close();
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (!view.getOwner().equals(owner.owner())) {
+            view.setOwner(owner.owner());
+            view.setGroup(owner.group());
+        }
     }
 
     Path root() {

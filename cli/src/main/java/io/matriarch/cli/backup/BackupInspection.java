@@ -4,6 +4,7 @@ import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.BackupFiles;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.archive.RestorableRange;
+import io.matriarch.cli.terminal.ShellWords;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists and verifies a backup or a copy of a data directory. Changes no file, and holds one tree at a time. */
 final class BackupInspection {
     private final Path source;
+    private final @Nullable Path logDir;
     private final Archive archive;
     private final @Nullable BackupFiles backup;
     private final BackupReport report;
@@ -35,6 +37,7 @@ final class BackupInspection {
 
     BackupInspection(Path source, @Nullable Path logDir, BackupReport report) throws IOException {
         this.source = source;
+        this.logDir = logDir;
         this.report = report;
         archive = Archive.open(source, logDir);
         backup = archive.backup();
@@ -59,6 +62,9 @@ final class BackupInspection {
             }
         }
         report.ranges(ranges, currentMillis);
+        if (backup != null && backup.manifest().retainMillis() != BackupManifest.NO_RETENTION) {
+            report.retention(backup.manifest().retainMillis());
+        }
     }
 
     /** Whether {@code range} ends where the files do, or where the backup received nothing until the next snapshot. */
@@ -79,6 +85,11 @@ final class BackupInspection {
         checkSnapshots();
         if (backup != null) {
             checkLogs(backup);
+        } else if (archive.logs().isEmpty() && logDir == null && !archive.needsNoLog()) {
+            throw new BackupException(source
+                    + " is incomplete: it has no transaction log, so it lacks all writes after its newest snapshot."
+                    + " Add the copy of the server's dataLogDir with --log-dir. To check the snapshots alone, add --log-dir "
+                    + ShellWords.quoted(source) + ".");
         }
         archive.scan(new SnapshotComparison());
         Recovered started = start();

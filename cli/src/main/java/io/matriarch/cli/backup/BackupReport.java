@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
+import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.tree.DataTree;
@@ -69,6 +70,35 @@ final class BackupReport {
                 out,
                 event("snapshot").put("zxid", snapshot.zxid().toString()).put("sizeBytes", snapshot.sizeBytes()),
                 format("wrote %s (%,d bytes)", snapshot.name(), snapshot.sizeBytes()));
+    }
+
+    void retentionChanged(long formerMillis, long retainMillis) {
+        print(
+                out,
+                event("retention").put("formerMillis", formerMillis).put("retainMillis", retainMillis),
+                "changed the retention period from " + TimeSpan.format(formerMillis) + " to "
+                        + TimeSpan.format(retainMillis));
+    }
+
+    /** Reports that the backup now starts at {@code oldest} instead of {@code former}. */
+    void expired(BackupManifest.Snapshot former, BackupManifest.Snapshot oldest) {
+        ObjectNode event = event("expired")
+                .put("first", former.zxid().toString())
+                .put("from", timeOf(former.timeMillis()))
+                .put("oldest", oldest.zxid().toString())
+                .put("to", timeOf(oldest.timeMillis()));
+        print(
+                out,
+                event,
+                "expired the states from " + timeOf(former.timeMillis()) + " (" + former.zxid() + ") until "
+                        + timeOf(oldest.timeMillis()) + " (" + oldest.zxid() + ")");
+    }
+
+    void retention(long retainMillis) {
+        print(
+                out,
+                event("retention").put("retainMillis", retainMillis),
+                "retention period: " + TimeSpan.format(retainMillis));
     }
 
     void finished(Path directory, BackupManifest manifest) {

@@ -132,7 +132,8 @@ final class BackupWriter implements AutoCloseable {
             return;
         }
         closeLog();
-        job = SnapshotJob.ofFiles(directory, catalog.manifest());
+        job = SnapshotJob.ofFiles(
+                directory, catalog.manifest(), settings.clock().getAsLong());
     }
 
     private Snapshot newestSnapshot() {
@@ -178,7 +179,7 @@ final class BackupWriter implements AutoCloseable {
                 .filter(listed -> listed.last().isAfter(newest.zxid()))
                 .mapToLong(Log::sizeBytes)
                 .sum();
-        boolean isOld = settings.clock().getAsLong() - newest.timeMillis() >= settings.snapshotEveryMillis();
+        boolean isOld = Math.abs(settings.clock().getAsLong() - newest.takenMillis()) >= settings.snapshotEveryMillis();
         return logBytes > 0
                 && settings.clock().getAsLong() >= postponedMillis
                 && (isOld || logBytes > Math.max(MAX_LOG_BYTES, MAX_LOG_FACTOR * newest.sizeBytes()));

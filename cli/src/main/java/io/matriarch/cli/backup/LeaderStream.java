@@ -1,5 +1,7 @@
 package io.matriarch.cli.backup;
 
+import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.archive.BackupFiles;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
 import io.matriarch.core.port.LogEntry;
@@ -13,6 +15,8 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,9 @@ final class LeaderStream implements ObserverConnection.SyncListener {
     /** The backup's last transaction while the leader has yet to repeat it; null afterward, or if the backup ends with a snapshot. */
     private BackupManifest.@Nullable Log overlap;
 
+    /** Whether the backup ends with a snapshot, and nothing has shown yet that the leader's transactions continue it. */
+    private boolean isUnproven;
+
     private @Nullable DataTree tree;
     private @Nullable Txn lastApplied;
 
@@ -43,6 +50,8 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         CURRENT,
         /** The leader's log does not continue the backup's. */
         DIVERGED,
+        /** Only the leader's tree can show whether it has the backup's history. */
+        UNPROVEN,
         /** The leader's tree does not match its own digest. Another fuzzy snapshot may be consistent (DISK-7). */
         INCONSISTENT
     }
@@ -72,10 +81,11 @@ final class LeaderStream implements ObserverConnection.SyncListener {
      * Catches up with the leader.
      *
      * @param wantsTree whether to request the tree even if the leader has the missing transactions
+     * @param isTreeOnlyProof whether that tree need not be stored if the backup already ends with its zxid
      * @param acceptsInconsistent whether to keep a tree that does not match the leader's digest
      * @throws BackupException if the leader has another history
      */
-    Outcome synchronize(boolean wantsTree, boolean acceptsInconsistent) throws IOException {
+    Outcome synchronize(boolean wantsTree, boolean isTreeOnlyProof, boolean acceptsInconsistent) throws IOException {
         long startMillis = clock.getAsLong();
         Zxid from = wantsTree ? Zxid.NONE : resumePoint();
         if (from.equals(Zxid.NONE)) {
@@ -85,6 +95,8 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         try {
             if (!connection.synchronize(from, this, report.progress()) || overlap != null) {
                 return Outcome.DIVERGED;
+            } else if (isUnproven) {
+                return Outcome.UNPROVEN;
             }
         } catch (DivergedException e) {
             return Outcome.DIVERGED;
@@ -96,7 +108,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         } else if (!isConsistent(received) && !acceptsInconsistent) {
             return Outcome.INCONSISTENT;
         } else {
-            startRange(received, wantsTree);
+            startRange(received, wantsTree && !isTreeOnlyProof);
         }
         writer.commit();
         writer.currentAt(connection.ensemble(), startMillis);
@@ -115,14 +127,33 @@ final class LeaderStream implements ObserverConnection.SyncListener {
             overlap = log;
             return new Zxid(log.last().value() - 1);
         }
-        boolean isSameId =
-                connection.ensemble().isKnown() && connection.ensemble().equals(manifest.ensemble());
-        return isSameId ? manifest.lastZxid() : Zxid.NONE;
+        isUnproven = !connection.ensemble().isKnown() || !connection.ensemble().equals(manifest.ensemble());
+        return manifest.lastZxid();
+    }
+
+    /** Whether {@code first} leads from the backup's tree to the leader's digest, which covers the zxids and times of all znodes. */
+    private boolean continuesBackup(LogEntry first) {
+        Txn txn = Txn.decode(first.payload());
+        if (txn.digest() == null) {
+            return false;
+        }
+        try {
+            BackupManifest.Snapshot newest =
+                    manifest.snapshots().get(manifest.snapshots().size() - 1);
+            DataTree saved = Archive.of(BackupFiles.requireAll(
+                            directory.root(), manifest.withFiles(List.of(newest), List.of(), Map.of())))
+                    .load(newest.zxid());
+            saved.apply(txn, TreeListener.NONE);
+            return saved.digestCheck().lastMatched().equals(first.zxid());
+        } catch (IOException | MalformedException unusable) {
+            return false;
+        }
     }
 
     @Override
     public void snapshot(DataTree leaders) {
         tree = leaders;
+        isUnproven = false;
         overlap = null;
     }
 
@@ -136,9 +167,10 @@ final class LeaderStream implements ObserverConnection.SyncListener {
                 throw new DivergedException();
             }
             overlap = null;
-        } else if (!append(entry)) {
+        } else if ((isUnproven && !continuesBackup(entry)) || !append(entry)) {
             throw new DivergedException();
         }
+        isUnproven = false;
         report.progress().show(() -> "received the transactions up to " + entry.zxid());
     }
 

@@ -9,6 +9,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.storage.SnapshotExport;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,30 +43,38 @@ final class SnapshotJob {
     /** Starts writing a tree that was received from the leader. */
     static SnapshotJob ofTree(BackupDirectory directory, DataTree tree, long timeMillis) {
         Zxid zxid = tree.lastApplied();
-        return new SnapshotJob(zxid, true, () -> write(directory, tree, timeMillis));
+        return new SnapshotJob(zxid, true, () -> write(directory, tree, timeMillis, timeMillis));
     }
 
     /** Starts building the newest state in {@code manifest} from the backup's own files. This checks them and costs the ensemble nothing. */
-    static SnapshotJob ofFiles(BackupDirectory directory, BackupManifest manifest) {
+    static SnapshotJob ofFiles(BackupDirectory directory, BackupManifest manifest, long nowMillis) {
         Snapshot base = manifest.snapshots().get(manifest.snapshots().size() - 1);
         List<BackupManifest.Log> logs = manifest.logs().stream()
                 .filter(log -> log.last().isAfter(base.zxid()))
                 .toList();
-        BackupManifest newest = new BackupManifest(manifest.ensemble(), 0, List.of(base), logs, Map.of());
+        BackupManifest newest = manifest.withFiles(List.of(base), logs, Map.of());
         return new SnapshotJob(newest.lastZxid(), false, () -> {
             DataTree tree =
                     Archive.of(BackupFiles.requireAll(directory.root(), newest)).load(newest.lastZxid());
-            return write(directory, tree, logs.get(logs.size() - 1).lastMillis());
+            return write(directory, tree, logs.get(logs.size() - 1).lastMillis(), nowMillis);
         });
     }
 
-    private static Snapshot write(BackupDirectory directory, DataTree tree, long timeMillis) throws IOException {
+    private static Snapshot write(BackupDirectory directory, DataTree tree, long timeMillis, long takenMillis)
+            throws IOException {
         Zxid zxid = tree.lastApplied();
-        String path = directory.pathOf(new Snapshot(zxid, 0, 0).name() + BackupDirectory.TMP);
+        String path = directory.pathOf(new Snapshot(zxid, 0, 0, 0, 0).name() + BackupDirectory.TMP);
+        long[] modifiedMillis = {0};
         try (FrozenTree frozen = tree.freeze()) {
-            SnapshotExport.write(directory.files(), path, zxid, () -> Objects.requireNonNull(frozen.next(PIECE_BYTES)));
+            SnapshotExport.write(directory.files(), path, zxid, () -> {
+                SnapshotPiece piece = Objects.requireNonNull(frozen.next(PIECE_BYTES));
+                if (piece instanceof SnapshotPiece.Nodes nodes) {
+                    nodes.nodes().forEach(node -> modifiedMillis[0] = Math.max(modifiedMillis[0], node.mtime()));
+                }
+                return piece;
+            });
         }
-        return new Snapshot(zxid, timeMillis, Files.size(Path.of(path)));
+        return new Snapshot(zxid, timeMillis, Files.size(Path.of(path)), takenMillis, modifiedMillis[0]);
     }
 
     /** Whether the logs after this snapshot are useless without it. */

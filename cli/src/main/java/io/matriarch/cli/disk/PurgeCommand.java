@@ -4,6 +4,7 @@ import io.matriarch.cli.archive.ConfigArgument;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.ServerStartException;
 import io.matriarch.server.config.ToolConfig;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.Purge;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
@@ -73,6 +74,10 @@ public final class PurgeCommand implements Callable<Integer> {
             logDir = logDir == null ? configured.dataLogDir() : logDir;
         }
         Path logs = logDir == null ? dataDir : logDir;
+        String objection = BackupGuard.objection(dataDir, logs);
+        if (objection != null) {
+            throw new ParameterException(spec.commandLine(), objection + ".");
+        }
         if (retained < Purge.MIN_RETAINED) {
             throw new ParameterException(
                     spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);

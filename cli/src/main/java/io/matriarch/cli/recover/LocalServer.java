@@ -11,6 +11,7 @@ import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.ServerStartException;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.CoreSetup;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.ConfigurationFiles;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.StorageLane;
@@ -107,6 +108,10 @@ final class LocalServer {
     @Nullable
     DirectoryLocks lock(boolean isDryRun) throws RefusedException {
         List<Path> directories = List.of(config.dataDir(), config.dataLogDir());
+        String objection = BackupGuard.objection(config.dataDir(), config.dataLogDir());
+        if (objection != null) {
+            throw new RefusedException(objection + ".");
+        }
         for (Path directory : directories) {
             if (!Files.isDirectory(directory.resolve("version-2"))) {
                 throw new RefusedException(

@@ -7,6 +7,7 @@ import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.internal.disk.StorageSetup;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.OverlayFileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
@@ -89,6 +90,13 @@ final class StoredSurvivors {
                 .withTrustInLogWithoutSnapshot(options(config).trustsLogWithoutSnapshot())
                 .withCreatesDatabase(false);
         ServerId sid = readMyid(location.dataDir());
+        if (BackupGuard.isBackup(location.dataDir())) {
+            return Survivor.unknown(
+                    sid,
+                    options.dataDir(),
+                    "it is a backup. Compare its last zxid with 'matriarch backup --list', and"
+                            + " if that is higher, use 'matriarch restore --data-dir'");
+        }
         // Snapshots alone load without an error, but their history ends too early.
         if (location.isLogDirAssumed() && has(location, "snapshot.") && !has(location, "log.")) {
             return Survivor.unknown(

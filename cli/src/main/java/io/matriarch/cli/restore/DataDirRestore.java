@@ -4,6 +4,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.NewDataDirectory;
 import io.matriarch.storage.OptionalOperation;
@@ -44,6 +45,8 @@ final class DataDirRestore {
     void check() throws IOException {
         if (Files.exists(target) && !Files.isDirectory(target)) {
             throw new RestoreException(target + " is not a directory. Give a new directory for --data-dir.");
+        } else if (BackupGuard.isBackup(target)) {
+            throw new RestoreException(target + " is a backup. Give it as --from, and a new directory as --data-dir.");
         } else if (target.endsWith(VERSIONED)) {
             throw new RestoreException(
                     "--data-dir must be a dataDir, not its " + VERSIONED + ". Use " + target.getParent() + ".");

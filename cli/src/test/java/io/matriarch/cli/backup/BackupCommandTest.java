@@ -90,6 +90,27 @@ class BackupCommandTest {
         assertThat(expect(0, "--verify", directory.resolve("data1"))).contains("valid");
     }
 
+    /** A backup of ZooKeeper servers has no ensemble ID, so only the digest shows that the transactions continue its snapshot. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void snapshotWithoutAnEnsembleId_isContinuedOnlyByItsOwnEnsemble(boolean isOwn) throws Exception {
+        startEnsemble(1, "");
+        create(2);
+        expect(0, "--servers", addresses, "--to", root);
+        forgetEnsembleId();
+        if (!isOwn) {
+            servers.remove(1).kill();
+            Files.move(directory.resolve("data1"), directory.resolve("lost"));
+            startServer(1);
+        }
+        Zxid last = create(10);
+
+        expect(isOwn ? 0 : 3, "--servers", addresses, "--to", root);
+        if (isOwn) {
+            assertRestorable(1, last, 12);
+        }
+    }
+
     @Test
     void limitedVolume_warnsOnceButRealErrorsFail() throws Exception {
         startEnsemble(1, "");

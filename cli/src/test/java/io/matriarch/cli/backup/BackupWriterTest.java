@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The files of a backup under crashes, concurrent copies and retention. {@code -Dmatriarch.seeds=N} runs more seeds. */
@@ -153,8 +154,30 @@ class BackupWriterTest {
         assertThat(root.resolve("version-2").toFile().list((parent, name) -> name.startsWith("complete")))
                 .hasSizeLessThan(25);
         long aYearLater = history.nowMillis + 365 * 24 * 60 * MINUTE;
-        assertThat(history.settings.retention().apply(manifest, aYearLater).snapshots())
-                .isEqualTo(manifest.snapshots());
+        assertThat(Retention.apply(manifest, aYearLater).snapshots()).isEqualTo(manifest.snapshots());
+    }
+
+    /** Without transactions, each run takes the leader's tree, as after a gap. */
+    @ParameterizedTest
+    @CsvSource({"525600, 3", "-525600, 3", "525600, 0", "-525600, 0"})
+    void aWrongClockOnTheBackupHost_expiresNothingEarly_andExpiryResumes(long skewMinutes, int transactions)
+            throws Exception {
+        ScriptedHistory history = new ScriptedHistory(2, 40);
+        Path root = directory.resolve("backup");
+        Zxid first = history.stream(root, TestDisk.healthy(), transactions, () -> {})
+                .snapshots()
+                .get(0)
+                .zxid();
+        for (int run = 0; run < 30; run++) {
+            history.skewMillis = run == 2 || run == 3 ? skewMinutes * MINUTE : 0;
+            history.next();
+            BackupManifest manifest = history.stream(root, TestDisk.healthy(), transactions, () -> {});
+            if (run < 6) {
+                assertThat(manifest.snapshots().get(0).zxid()).as("run %d", run).isEqualTo(first);
+            }
+        }
+        assertThat(BackupManifest.read(root).snapshots().get(0).timeMillis())
+                .isBetween(history.nowMillis - 50 * MINUTE, history.nowMillis - 40 * MINUTE);
     }
 
     @Test
@@ -164,7 +187,7 @@ class BackupWriterTest {
         history.stream(root, TestDisk.healthy(), 2, () -> {});
         var before = BackupRun.contentOf(root);
         try (BackupDirectory opened = BackupDirectory.open(root, TestDisk.healthy(), warning -> {})) {
-            BackupCatalog catalog = new BackupCatalog(opened, history.settings.retention(), history.settings.clock());
+            BackupCatalog catalog = new BackupCatalog(opened, history.settings, history.report);
             try (BackupWriter writer = new BackupWriter(opened, catalog, history.settings, history.report)) {
                 writer.append(history.next(), history.nowMillis);
             }

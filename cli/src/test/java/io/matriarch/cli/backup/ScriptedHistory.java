@@ -36,12 +36,19 @@ final class ScriptedHistory {
             new BackupReport(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()), false);
     long nowMillis = 1_700_000_000_000L;
 
+    /** The error of the backup's clock. */
+    long skewMillis;
+
     private final DataTree tree = new DataTree();
     private long epoch;
 
     ScriptedHistory(long snapshotEveryMinutes, long retainMinutes) {
         settings = new BackupSettings(
-                true, false, snapshotEveryMinutes * MINUTE, new Retention(retainMinutes * MINUTE), () -> nowMillis);
+                true,
+                false,
+                snapshotEveryMinutes * MINUTE,
+                new Retention(retainMinutes * MINUTE, true),
+                () -> nowMillis + skewMillis);
     }
 
     Zxid last() {
@@ -67,17 +74,18 @@ final class ScriptedHistory {
     BackupManifest stream(Path root, FileSystem files, int transactions, Runnable afterEach) throws IOException {
         epoch++;
         try (BackupDirectory directory = BackupDirectory.open(root, files, warning -> {})) {
-            BackupCatalog catalog = new BackupCatalog(directory, settings.retention(), settings.clock());
+            BackupCatalog catalog = new BackupCatalog(directory, settings, report);
             catalog.deleteTemporary();
             try (BackupWriter writer = new BackupWriter(directory, catalog, settings, report)) {
                 if (!writer.last().equals(last())) {
                     next();
-                    writer.startRange(copyOfTree(), nowMillis);
+                    writer.startRange(copyOfTree(), nowMillis + skewMillis);
                 }
                 writer.commit();
+                writer.currentAt(ID, nowMillis + skewMillis);
                 for (int i = 0; i < transactions; i++) {
                     writer.append(next(), nowMillis);
-                    writer.currentAt(ID, nowMillis);
+                    writer.currentAt(ID, nowMillis + skewMillis);
                     writer.checkpoint();
                     afterEach.run();
                     writer.awaitSnapshot();

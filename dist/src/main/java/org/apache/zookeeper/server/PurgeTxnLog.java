@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server;
 
+import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.Purge;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
@@ -50,6 +51,10 @@ public class PurgeTxnLog {
      * @param retained the number of valid snapshots to keep, at least 3
      */
     public static void purge(File logDir, File dataDir, int retained) throws IOException {
+        String objection = BackupGuard.objection(dataDir.toPath(), logDir.toPath());
+        if (objection != null) {
+            throw new IllegalArgumentException(objection + ".");
+        }
         StorageOptions options = StorageOptions.in(dataDir.getPath()).withLogDir(logDir.getPath());
         Purge purge = new Purge(new RealFileSystem(), options, checked(retained));
         File logs = new File(logDir, "version-2");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The members of an ensemble, read from a zoo.cfg or from the znode {@code /zookeeper/config} (ELECTION-5, ZAB-14). Only the addresses are
@@ -83,7 +84,8 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
             try (ReadingSession session = ReadingSession.open(address, network)) {
                 Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
                 if (reply.body() instanceof Response.Data data && data.data() != null) {
-                    return parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address);
+                    return parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address)
+                            .withWildcardsAt(address.host());
                 }
                 refusals.add(address + " did not return the member list (" + ErrorCode.name(reply.err())
                         + "): specify a zoo.cfg with --config");
@@ -94,6 +96,17 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         String wait = new LeaseWaitProbe(network, clientAddresses).find();
         throw new CannotVerifyException(
                 "no server returned the member list:\n  " + (wait != null ? wait : String.join("\n  ", refusals)));
+    }
+
+    /** A server may list itself with a wildcard address. That line stands for the host that has returned it. */
+    EnsembleMembers withWildcardsAt(String host) {
+        UnaryOperator<Address> reachable =
+                address -> address.host().matches("[0.:]+") ? new Address(host, address.port()) : address;
+        Map<Long, List<Address>> quorum = new TreeMap<>(quorumAddresses);
+        quorum.replaceAll((sid, addresses) -> addresses.stream().map(reachable).toList());
+        Map<Long, Address> clients = new LinkedHashMap<>(clientAddresses);
+        clients.replaceAll((sid, address) -> reachable.apply(address));
+        return new EnsembleMembers(quorum, clients);
     }
 
     /** Returns a server id that no member uses, for the temporary observer. */

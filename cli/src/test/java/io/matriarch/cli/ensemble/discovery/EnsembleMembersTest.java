@@ -31,6 +31,16 @@ class EnsembleMembersTest {
     }
 
     @Test
+    void aWildcardStandsForTheHostThatWasQueried() throws Exception {
+        EnsembleMembers members = EnsembleMembers.parse(
+                        "server.1=0.0.0.0:2888:3888;2181\nserver.2=zk2:2888:3888;2181", "here")
+                .withWildcardsAt("zk1");
+        assertThat(members.quorumAddresses().values())
+                .containsExactly(List.of(new Address("zk1", 2888)), List.of(new Address("zk2", 2888)));
+        assertThat(members.clientAddresses().get(1L)).isEqualTo(new Address("zk1", 2181));
+    }
+
+    @Test
     void aDynamicFileBesideACopiedConfigurationIsFound(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("zoo.cfg.dynamic.100"), "server.1=a:1:2;3\n");
         Path config = Files.writeString(

@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.host;
 
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.storage.BackupGuard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,9 +44,13 @@ public final class MisplacedData {
      * Checks both directories without changing them.
      *
      * @return a warning if files may be misplaced, or an empty list
-     * @throws StartupException if files are certainly misplaced
+     * @throws StartupException if files are certainly misplaced, or belong to a backup
      */
     public static List<String> check(ServerConfig config) {
+        String objection = BackupGuard.objection(config.dataDir(), config.dataLogDir());
+        if (objection != null) {
+            throw new StartupException(objection, StopReason.EXIT_DATA_DIRECTORY);
+        }
         boolean isShared = config.dataLogDir().equals(config.dataDir());
         MisplacedData snapshots = new MisplacedData(config.dataDir(), "dataDir", false);
         MisplacedData logs = new MisplacedData(config.dataLogDir(), isShared ? "dataDir" : "dataLogDir", true);
