@@ -52,10 +52,8 @@ exec_jvm() {
     if [ -n "$matriarch_exports" ] && (eval "$matriarch_exports") 2> /dev/null; then
         eval "$matriarch_exports" 2> /dev/null
     fi
-    if [ "$matriarch_command" = elect ]; then
-        # These would kill the JVM until elect handles them. SIGHUP is missing because the JVM cannot handle it once it is ignored.
-        trap '' USR1 USR2 ALRM
-        [ $$ != 1 ] || run_as_init "$@"
+    if [ $$ = 1 ] && [ "$matriarch_command" = elect ]; then
+        run_as_init "$@"
     fi
     exec "$@"
 }

@@ -85,7 +85,8 @@ final class ConnectString {
         try (Socket socket = new Socket()) {
             socket.connect(resolved, TIMEOUT_MILLIS);
             if (TlsSocket.isWanted(settings)) {
-                String why = TlsSocket.whyNot(socket, named.getHostString(), settings);
+                // Compat: ZooKeeper's client checks the certificate against the name that an IP address resolves to.
+                String why = TlsSocket.whyNot(socket, resolved.getHostName(), settings);
                 return address
                         + (why == null
                                 ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)"

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs both launchers with a real JVM. Non-ASCII text stays inside shell scripts, because this JVM may have an ASCII locale itself. */
 class LauncherLocaleTest {
     private static final String TEXT = "Zürich-東京-😀-" + (char) 0xfffd;
+    private static final String UNSHARE = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc ";
 
     @TempDir
     Path directory;
@@ -105,9 +106,8 @@ class LauncherLocaleTest {
     /** The command ends with status 7 when it has been signaled and its orphan has been reaped. */
     @Test
     void electAsPidOne_reapsOrphans_forwardsSignalsAndInput_andHasALastWill() throws Exception {
-        String unshare = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc ";
         assumeTrue(
-                new ProcessBuilder("/bin/sh", "-c", unshare + "true").start().waitFor() == 0, "needs PID namespaces");
+                new ProcessBuilder("/bin/sh", "-c", UNSHARE + "true").start().waitFor() == 0, "needs PID namespaces");
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
             String output = run(7, """
                     echo input | %s sh bin/installation elect --servers %s -- sh -c '
@@ -115,9 +115,22 @@ class LauncherLocaleTest {
                         while [ -e /proc/$orphan ]; do sleep 0.1; done
                         trap "kill -TERM 1" USR1; trap "exit 7" TERM; kill -USR1 1
                         while :; do sleep 0.1; done'
-                    """.formatted(unshare, ensemble.connectString()));
+                    """.formatted(UNSHARE, ensemble.connectString()));
             assertThat(output).contains("input").doesNotContain("no last will");
         }
+    }
+
+    /** The launcher calls readlink long before it starts the JVM. */
+    @Test
+    void electAsPidOne_stopsOnASignalBeforeItsJvmStarts() throws Exception {
+        assumeTrue(
+                new ProcessBuilder("/bin/sh", "-c", UNSHARE + "true").start().waitFor() == 0, "needs PID namespaces");
+        run(143, """
+                mkdir tools
+                echo "kill -TERM 1; exec $(command -v readlink) \\"\\$@\\"" > tools/readlink
+                chmod +x tools/readlink
+                PATH=$PWD/tools:$PATH %s sh bin/installation elect -- true
+                """.formatted(UNSHARE));
     }
 
     /** The command checks that it does not inherit the ignored signals. */

@@ -24,6 +24,9 @@ final class CommandProcess {
 
     private static final Duration SAY_AGAIN = Duration.ofSeconds(5);
 
+    /** The descendants are recorded at doubling intervals, because a command starts most of them at once. */
+    private static final int FIRST_TRACKING_MILLIS = 10;
+
     private static final int TRACKING_MILLIS = 1000;
 
     /** A stop checks the lease at this interval. */
@@ -73,14 +76,14 @@ final class CommandProcess {
         ended = process == null
                 ? CompletableFuture.completedFuture(NOT_STARTED)
                 : process.onExit().thenApply(Process::exitValue);
-        track();
+        track(FIRST_TRACKING_MILLIS);
     }
 
-    private void track() {
+    private void track(int delayMillis) {
         if (family != null && !ended.isDone()) {
             family.remember();
-            CompletableFuture.delayedExecutor(TRACKING_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(this::track);
+            CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> track(Math.min(TRACKING_MILLIS, 2 * delayMillis)));
         }
     }
 

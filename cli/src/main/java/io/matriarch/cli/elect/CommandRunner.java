@@ -25,6 +25,7 @@ final class CommandRunner {
     private volatile @Nullable CommandProcess running;
     private volatile boolean isClosed;
     private volatile int lastStatus = TERMINATED;
+    private volatile boolean isScheduled;
     private boolean hasStarted;
 
     /**
@@ -42,6 +43,12 @@ final class CommandRunner {
         this.stopSignal = stopSignal;
         this.grace = grace;
         this.errorOutput = errorOutput;
+    }
+
+    /** Makes {@link #lastStatus} 0 unless a run is stopped. A scheduled run that has ended says nothing about a later stop. */
+    void runOnSchedule() {
+        isScheduled = true;
+        lastStatus = 0;
     }
 
     /** Starts a run with additional variables. Returns null if the runner is closed or the leadership has ended. */
@@ -87,7 +94,8 @@ final class CommandRunner {
                 if (!ending.stop(stopSignal, grace == null ? DEFAULT_GRACE : grace)) {
                     errorOutput.accept("the command did not exit after SIG" + stopSignal + " and was killed");
                 }
-                lastStatus = ending.ended().join();
+                int status = ending.ended().join();
+                lastStatus = isScheduled && !ending.isStopping() ? 0 : status;
                 ending = null;
             } catch (InterruptedException e) {
                 isInterrupted = true;

@@ -16,6 +16,7 @@ final class CronWork implements ScheduledJob.ExitCodeWork {
     CronWork(CommandRunner runner, Consumer<String> infoOutput) {
         this.runner = runner;
         this.infoOutput = infoOutput;
+        runner.runOnSchedule();
     }
 
     @Override
@@ -29,6 +30,7 @@ final class CronWork implements ScheduledJob.ExitCodeWork {
                     infoOutput.accept("the run for " + due + " exited with status " + status);
                     return status;
                 }
+                infoOutput.accept("the run for " + due + " was stopped, and exited with status " + status);
             }
         } finally {
             runner.stop();

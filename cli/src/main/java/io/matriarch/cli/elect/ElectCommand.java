@@ -319,9 +319,16 @@ public final class ElectCommand implements Callable<Integer> {
         CommandRunner prepared = Objects.requireNonNull(runner);
         ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, this::say));
         // The command is stopped by then, so an unreachable server need not delay the exit.
-        opened.push(() -> CompletableFuture.runAsync(() -> job.close(RECORDING_TIME))
-                .completeOnTimeout(null, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
-                .join());
+        opened.push(() -> {
+            boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME))
+                    .thenApply(nothing -> true)
+                    .completeOnTimeout(false, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
+                    .join();
+            if (!isClosed) {
+                complain(
+                        "stopping without a server: a run that has ended since the connection was lost counts as abandoned");
+            }
+        });
         opened.push(prepared::close);
         say("the next scheduled time is " + schedule.next(Instant.now()));
         return status;

@@ -115,6 +115,9 @@ public final class SidecarCommand implements Callable<Integer> {
                     .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
                     .rejoinAfterDataLoss(mayRejoin)
                     .onWarning(this::say)
+                    // A closed stream can no longer report that its znode may not be deleted, which blocks the
+                    // election.
+                    .denied(why -> say(why + "; retrying"))
                     .start();
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));

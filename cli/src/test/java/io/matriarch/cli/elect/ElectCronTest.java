@@ -87,6 +87,7 @@ class ElectCronTest {
         first.await("^runs$");
         RunningElect second = job("echo runs $MATRIARCH_SCHEDULED_TIME", "--retry-abandoned", "1");
         first.process().destroy();
+        first.await("was stopped, and exited with status 0");
         assertThat(first.status()).isZero();
         assertThat(second.await("^runs (.*)").group(1))
                 .isEqualTo(newYear.toInstant().toString());
@@ -117,11 +118,12 @@ class ElectCronTest {
                         "@yearly",
                         "--time-zone",
                         "UTC"),
-                "true");
+                "exit 5");
         try {
-            only.await("exited with status 0");
+            only.await("exited with status 5");
             fixture.ensemble().kill(1);
             only.process().destroy();
+            only.await("without a server.*abandoned");
             assertThat(only.status()).isZero();
         } finally {
             only.kill();

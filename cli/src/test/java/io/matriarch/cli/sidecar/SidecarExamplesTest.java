@@ -5,11 +5,23 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +99,25 @@ class SidecarExamplesTest {
             await(second, "not leading");
             sidecar(ensemble);
             assertThat(awaitToken(second)).isGreaterThan(secondToken);
+        }
+    }
+
+    @Test
+    void aZnodeThatMayNotBeDeletedIsReported() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1)) {
+            ZooKeeper client = new ZooKeeper(ensemble.connectString(), 30_000, event -> {});
+            List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.CREATE | Perms.READ, Ids.ANYONE_ID_UNSAFE)));
+            client.create("/billing", null, acl, CreateMode.PERSISTENT);
+            client.close();
+            Process sidecar = sidecar(ensemble);
+            try (SocketChannel service = SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve("socket")))) {
+                service.write(StandardCharsets.US_ASCII.encode(
+                        "GET /election?path=/billing HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+                assertThat(new Scanner(service, StandardCharsets.UTF_8).findWithinHorizon("leading", 0))
+                        .isNotNull();
+            }
+            CompletableFuture.delayedExecutor(60, TimeUnit.SECONDS).execute(sidecar::destroyForcibly);
+            assertThat(await(sidecar, "NOAUTH")).contains("deleting /billing/");
         }
     }
 
