@@ -87,12 +87,28 @@ public final class ConfigurationFiles {
         Bytes before = content(configFile);
         StaticConfigFile zooCfg =
                 StaticConfigFile.of(TextFileDecoder.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
-        replace(configFile + FORMER, before, true);
+        String after = zooCfg.withOnlyMember("server." + own.sid() + "=" + own.text());
+        Bytes rewritten = Bytes.wrap(StaticConfigFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1));
+        // After a repeated recovery, the first copy is still the one with the former members.
+        if (!files.exists(configFile + FORMER) || !rewritten.equals(before)) {
+            keepEarlierCopy(before);
+            replace(configFile + FORMER, before, true);
+        }
         files.delete(configFile + DYNAMIC + NEXT);
         files.forceDirectory(directory);
-        String after = zooCfg.withOnlyMember("server." + own.sid() + "=" + own.text());
-        replace(configFile, Bytes.wrap(StaticConfigFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1)), true);
+        replace(configFile, rewritten, true);
         return configFile + FORMER;
+    }
+
+    private void keepEarlierCopy(Bytes next) throws IOException {
+        if (files.exists(configFile + FORMER) && !content(configFile + FORMER).equals(next)) {
+            int number = 1;
+            while (files.exists(configFile + FORMER + "." + number)) {
+                number++;
+            }
+            files.rename(configFile + FORMER, configFile + FORMER + "." + number);
+            files.forceDirectory(directory);
+        }
     }
 
     /** Stores both configurations durably. {@code lastSeen} must be at least as new as {@code committed}. */

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Saves a copy of the history before a leader truncates it or an operator replaces it. Copies go to the directories {@code former.1} to
- * {@code former.3}, next to the data files. This protects a backup that was restored on one server, if the other servers started empty and
+ * Saves a copy of the history before a leader truncates it or an operator replaces it. Copies go to three directories {@code former.N}
+ * in turn, next to the data files. This protects a backup that was restored on one server, if the other servers started empty and
  * elected a leader before that server joined.
  *
  * <p>Any leader change can leave a few uncommitted proposals at the end of a log. No copy is saved if only those are discarded.
@@ -32,6 +32,9 @@ final class HistoryArchiver {
     private static final int COPIED_SNAPSHOTS = 2;
 
     private static final String ABOUT = "about.txt";
+
+    /** Marks a copy that no later one replaces, and that does not count toward {@link #MAX_COPIES}. */
+    private static final String PINNED = "keep";
 
     private final FileSystem files;
     private final DataDirLayout layout;
@@ -82,6 +85,9 @@ final class HistoryArchiver {
     String keepBeforeRecovery(Zxid last) throws IOException {
         int number = numberToUse();
         keepOrFail(number, Zxid.NONE, DiscardReason.RECOVERY, "history up to " + last);
+        files.openForWriting(directory(layout.snapshotDirectory(), number) + "/" + PINNED)
+                .close();
+        files.forceDirectory(directory(layout.snapshotDirectory(), number));
         return places(number);
     }
 
@@ -216,7 +222,7 @@ final class HistoryArchiver {
     private int numberToUse() throws IOException {
         int oldest = 1;
         long least = Long.MAX_VALUE;
-        for (int number = 1; number <= MAX_COPIES; number++) {
+        for (int number : replaceableNumbers()) {
             long filled = sequenceNumber(number);
             if (filled < least) {
                 least = filled;
@@ -224,6 +230,16 @@ final class HistoryArchiver {
             }
         }
         return oldest;
+    }
+
+    private List<Integer> replaceableNumbers() throws IOException {
+        List<Integer> numbers = new ArrayList<>();
+        for (int number = 1; numbers.size() < MAX_COPIES; number++) {
+            if (!files.exists(directory(layout.snapshotDirectory(), number) + "/" + PINNED)) {
+                numbers.add(number);
+            }
+        }
+        return numbers;
     }
 
     /** Returns the sequence number of the copy in a directory, starting at 1, or 0 if the directory has no copy. */
@@ -260,7 +276,7 @@ final class HistoryArchiver {
 
     private String about(int number, DiscardReason why, String from) throws IOException {
         long next = 1;
-        for (int other = 1; other <= MAX_COPIES; other++) {
+        for (int other = replaceableNumbers().get(MAX_COPIES - 1); other > 0; other--) {
             long filled = sequenceNumber(other);
             next = filled < Long.MAX_VALUE - 1 ? Math.max(next, filled + 1) : next;
         }

@@ -25,11 +25,15 @@ import org.jspecify.annotations.Nullable;
  * at most one tree at a time. Not thread-safe.
  */
 public final class Archive {
+    /** The start of the name under which a restore saves what it replaces. */
+    public static final String SAVED_PREFIX = "before-restore-";
+
     private final Path source;
     private final FileSystem files = new RealFileSystem();
     private final StoredHistory history;
     private final @Nullable BackupFiles backup;
     private final @Nullable BackupManifest manifest;
+    private final EnsembleId ensemble;
     private @Nullable List<RestorableRange> ranges;
     private List<String> unusable = List.of();
 
@@ -52,6 +56,9 @@ public final class Archive {
         this.manifest = backup == null ? null : backup.manifest();
         this.history = StoredHistory.open(
                 files, dataDir.toString(), logDir.toString(), backup == null ? name -> true : backup::isUsable);
+        this.ensemble = manifest != null
+                ? manifest.ensemble()
+                : FormerCopy.is(dataDir) ? FormerCopy.ensembleOf(dataDir) : history.ensemble();
     }
 
     /** Opens the given files of a backup. */
@@ -75,6 +82,9 @@ public final class Archive {
         ToolConfig.Directories configured = ConfigArgument.directories(source);
         Path dataDir = configured == null ? source : configured.dataDir();
         Path logs = logDir != null ? logDir : configured == null ? source : configured.dataLogDir();
+        if (FormerCopy.is(dataDir) && Files.isDirectory(dataDir)) {
+            logs = FormerCopy.logsOf(dataDir, logDir);
+        }
         for (Path directory : List.of(dataDir, logs)) {
             if (!Files.isDirectory(directory)) {
                 throw new ArchiveException(
@@ -127,9 +137,12 @@ public final class Archive {
         return history.logs();
     }
 
-    /** Whether the source is known to end with its newest snapshot: by Matriarch's durability mark, or because a restore wrote it. */
+    /** Whether the source is known to end with its newest snapshot: by Matriarch's durability mark, or because a restore wrote or saved it. */
     public boolean needsNoLog() {
         Zxid newest = snapshots().get(snapshots().size() - 1).zxidOrZero();
+        if (String.valueOf(source.getFileName()).startsWith(SAVED_PREFIX)) {
+            return true;
+        }
         return history.highWater().equals(Zxid.NONE)
                 ? ensemble().isKnown() && newest.equals(Zxid.of(ensemble().recoveryEpoch(), 0))
                 : !history.highWater().isAfter(newest);
@@ -137,7 +150,7 @@ public final class Archive {
 
     /** The ensemble that the history belongs to; {@link EnsembleId#NONE} if unknown. */
     public EnsembleId ensemble() {
-        return manifest == null ? history.ensemble() : manifest.ensemble();
+        return ensemble;
     }
 
     /** The highest epoch that any file of the source mentions. */
@@ -180,13 +193,52 @@ public final class Archive {
     }
 
     /**
+     * Decides whether a bare number is a zxid of this source or a Unix time. Returns any other moment as it is.
+     *
+     * @throws ArchiveException if the number is neither, or can be read in two ways
+     */
+    public Moment interpret(Moment moment) throws IOException {
+        if (!(moment instanceof Moment.Decimal number)) {
+            return moment;
+        }
+        Zxid decimal = new Zxid(number.value());
+        Moment.AtTime time = number.asTime();
+        boolean isZxid = holds(decimal);
+        // File names and logs show zxids in hexadecimal without a prefix.
+        String digits = Long.toString(number.value());
+        boolean isHex =
+                digits.length() > 1 && digits.length() < Long.BYTES * 2 && holds(new Zxid(Long.parseLong(digits, 16)));
+        if (!isHex && isZxid != (time != null)) {
+            return time != null ? time : new Moment.AtZxid(decimal);
+        }
+        List<String> readings =
+                new ArrayList<>(isHex ? List.of("0x" + digits + " for the hexadecimal zxid") : List.of());
+        readings.addAll(isZxid ? List.of(decimal + " for the decimal zxid") : List.of());
+        readings.addAll(time != null ? List.of(time.time().toInstant() + " for the Unix time") : List.of());
+        throw new ArchiveException(
+                readings.isEmpty()
+                        ? digits + " is neither a recent Unix time nor a zxid in " + this + ", which holds " + ranges()
+                                + "."
+                        : digits + " is ambiguous. Write " + String.join(", or ", readings) + ".");
+    }
+
+    private boolean holds(Zxid zxid) throws IOException {
+        for (RestorableRange range : ranges()) {
+            if (range.contains(zxid) && (zxid.equals(range.first()) || RangeFinder.recordAt(history, zxid) != null)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
      * Finds the state at or before {@code moment}.
      *
      * @param isIncluded whether the state includes the transactions at {@code moment} itself
      * @throws ArchiveException if no range holds that state; the message lists the ranges
      */
     public RestorePoint resolve(Moment moment, boolean isIncluded) throws IOException {
-        return new PointResolver(this, history, ranges()).resolve(moment, isIncluded);
+        return new PointResolver(this, history, ranges()).resolve(interpret(moment), isIncluded);
     }
 
     /**
@@ -196,6 +248,20 @@ public final class Archive {
      */
     public DataTree load(Zxid zxid) throws IOException {
         return replayTo(zxid).tree();
+    }
+
+    /** Passes the transactions after {@code after} to {@code consumer}, without building a tree or checking digests. */
+    public void read(Zxid after, Consumer<Txn> consumer) throws IOException {
+        for (RestorableRange range : ranges()) {
+            if (range.last().isAfter(after)) {
+                history.replay(after.isAfter(range.first()) ? after : range.first(), entry -> {
+                    if (!entry.zxid().isAfter(range.last())) {
+                        consumer.accept(Txn.decode(entry.payload()));
+                    }
+                    return range.last().isAfter(entry.zxid());
+                });
+            }
+        }
     }
 
     /** Visits every transaction of every range, and checks its digest. */

@@ -1,5 +1,8 @@
 package io.matriarch.cli.archive;
 
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
+import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ToolConfig;
 import java.nio.file.Files;
@@ -30,8 +33,22 @@ public final class ConfigArgument {
         }
     }
 
+    public static boolean isConfig(Path argument) {
+        return Files.isRegularFile(argument)
+                && NAME.matcher(argument.toString()).matches();
+    }
+
+    /** Returns the client addresses of the servers that {@code argument} configures; empty if it is no such file, or has none. */
+    public static List<Address> clientAddresses(Path argument) {
+        try {
+            return isConfig(argument) ? EnsembleMembers.readOwnClients(argument) : List.of();
+        } catch (CannotVerifyException unusable) {
+            return List.of();
+        }
+    }
+
     static ToolConfig.@Nullable Directories directories(Path argument) throws ArchiveException {
-        if (!Files.isRegularFile(argument) || !NAME.matcher(argument.toString()).matches()) {
+        if (!isConfig(argument)) {
             return null;
         }
         ToolConfig.Directories directories;

@@ -24,14 +24,14 @@ public record FreshEpoch(long epoch, @Nullable String doubt) {
     private static final long MARGIN = 1_000;
 
     private static final Duration MAX_SKEW = Duration.ofMinutes(1);
-    private static final Duration MAX_PLAUSIBLE_AGE = Duration.ofDays(365);
 
     /**
      * Chooses an epoch above {@code highestUsed}. The caller must reject one above {@link #HIGHEST}.
      *
      * @param lastWritten the time of the newest known transaction; null if it is unknown
+     * @param maxAge the age of that transaction above which the clock is suspected to be ahead
      */
-    public static FreshEpoch after(long highestUsed, @Nullable Instant lastWritten, Instant now) {
+    public static FreshEpoch after(long highestUsed, @Nullable Instant lastWritten, Duration maxAge, Instant now) {
         long byClock = Duration.between(ORIGIN, now).toSeconds() + 1;
         String clock = "This machine's clock shows " + now + ", which is ";
         if (byClock <= highestUsed || (lastWritten != null && lastWritten.isAfter(now.plus(MAX_SKEW)))) {
@@ -41,11 +41,12 @@ public record FreshEpoch(long epoch, @Nullable String doubt) {
                     clock + "behind the data's epoch " + highestUsed
                             + " or its last transaction. Zxids can repeat if the old"
                             + " ensemble, or an earlier restore or recovery, reached epoch " + epoch + ".");
-        } else if (lastWritten != null && now.isAfter(lastWritten.plus(MAX_PLAUSIBLE_AGE))) {
+        } else if (lastWritten != null && now.isAfter(lastWritten.plus(maxAge))) {
             return new FreshEpoch(
                     byClock,
                     clock
-                            + "more than a year after the last transaction. If the clock is ahead, a later restore or recovery can"
+                            + Duration.between(lastWritten, now).toHours()
+                            + " hours after the last transaction. If the clock is ahead, a later restore or recovery can"
                             + " choose a lower epoch than " + byClock + ".");
         }
         return new FreshEpoch(byClock, null);

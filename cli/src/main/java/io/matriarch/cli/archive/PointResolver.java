@@ -55,18 +55,16 @@ final class PointResolver {
         } else {
             range = byZxid(newest.last(), isIncluded);
         }
-        if (!archive.isBackup()
+        // A standalone server has no epochs, and commits whatever it logs.
+        boolean mayBeUncommitted = !archive.isBackup()
+                && found.epoch() > 0
                 && found.isAfter(range.first())
                 && found.epoch() == range.last().epoch()
-                && range.lastMillis() - foundMillis < UNCOMMITTED_MILLIS) {
-            warnings.add(found + " is near the end of this server's log (" + range.last()
-                    + "). If the server stopped or lost its"
-                    + " leader there, its last transactions may never have been committed.");
-        }
+                && range.lastMillis() - foundMillis < UNCOMMITTED_MILLIS;
         if (lacksLogs()) {
             warnings.add(archive + NO_LOGS);
         }
-        return new RestorePoint(found, foundMillis, warnings);
+        return new RestorePoint(found, foundMillis, warnings, mayBeUncommitted);
     }
 
     private RestorableRange byZxid(Zxid zxid, boolean isIncluded) throws IOException {
@@ -138,7 +136,7 @@ final class PointResolver {
     }
 
     private boolean lacksLogs() {
-        return !archive.isBackup() && history.logs().isEmpty();
+        return !archive.isBackup() && history.logs().isEmpty() && !archive.needsNoLog();
     }
 
     private void startAt(RestorableRange range) {

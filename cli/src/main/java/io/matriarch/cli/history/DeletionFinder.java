@@ -1,24 +1,23 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.core.tree.Znode;
 import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Groups single deletes into deletions. The log does not mark a {@code deleteall}: it is a series of deletes by one session, children
  * first. A series that also deletes ancestors of the requested path is reported for the highest of them, from its first delete on.
  */
-final class DeletionFinder {
+public final class DeletionFinder {
     /** A longer pause ends a series. This is long enough for a leader election in the middle of a deleteall. */
-    static final long MAX_PAUSE_MILLIS = 10_000;
-
-    private static final int LATEST = 2;
+    public static final long MAX_PAUSE_MILLIS = 10_000;
 
     private final String root;
     private final int rootDepth;
@@ -26,10 +25,10 @@ final class DeletionFinder {
     /** The open series by session, least recently extended first. */
     private final Map<Long, Series> open = new LinkedHashMap<>();
 
-    private final List<Deletion> latest = new ArrayList<>();
-    private @Nullable Deletion largest;
+    private final Consumer<Incident> found;
 
-    DeletionFinder(String root) {
+    DeletionFinder(String root, Consumer<Incident> found) {
+        this.found = found;
         this.root = root;
         this.rootDepth = sharedDepth(root, root);
     }
@@ -39,6 +38,8 @@ final class DeletionFinder {
         final @Nullable TxnHeader[] first = new TxnHeader[rootDepth + 1];
         final long[] znodes = new long[rootDepth + 1];
         long lastMillis;
+        Zxid last = Zxid.NONE;
+        boolean isRoutine = true;
 
         /** The common ancestor of the deleted znodes within the root, or the highest deleted ancestor; null if none was shown. */
         @Nullable
@@ -50,8 +51,9 @@ final class DeletionFinder {
      *
      * @param isShown whether the change passes the user's filters
      * @param isEphemeral whether the change deletes an ephemeral znode, which a restore would skip
+     * @param isRoutine whether it deletes a znode that applications usually delete themselves; see {@link #isRoutine}
      */
-    void take(ZnodeChange change, boolean isShown, boolean isEphemeral) {
+    void take(ZnodeChange change, boolean isShown, boolean isEphemeral, boolean isRoutine) {
         TxnHeader header = change.header();
         if (change.operation() == ZnodeChange.Operation.CREATE && isShown && refills(change)) {
             // A consumer that deletes and creates in turn is doing its ordinary work.
@@ -69,14 +71,17 @@ final class DeletionFinder {
             series = new Series();
         }
         series.lastMillis = header.timeMillis();
+        series.last = header.zxid();
         int depth = sharedDepth(change.path(), root);
         if (series.first[depth] == null) {
             series.first[depth] = header;
         }
         series.znodes[depth] += isEphemeral ? 0 : 1;
         if (isShown && !isEphemeral) {
-            series.path = series.path == null ? change.path() : commonAncestor(series.path, change.path());
+            series.path = series.path == null ? change.path() : Incident.commonAncestor(series.path, change.path());
+            series.isRoutine &= isRoutine;
         } else if (series.path != null && ZnodeChange.isWithin(series.path, change.path())) {
+            series.isRoutine &= isRoutine;
             series.path = change.path();
         }
         for (Iterator<Series> oldest = open.values().iterator(); oldest.hasNext(); ) {
@@ -90,6 +95,14 @@ final class DeletionFinder {
         open.put(header.clientId(), series);
     }
 
+    /** Whether {@code deleted} is a sequential znode, such as an item of a queue, or a short-lived leaf, such as a receipt. */
+    static boolean isRoutine(Znode deleted, TxnHeader delete) {
+        return ZnodePaths.sequenceOf(deleted.name()) >= 0
+                || (deleted.createdChildren() == 0
+                        && deleted.version() == 0
+                        && delete.timeMillis() - deleted.ctime() <= MAX_PAUSE_MILLIS);
+    }
+
     /** Whether a session creates a lasting znode in or next to what it has just deleted. */
     private boolean refills(ZnodeChange create) {
         Series series = open.get(create.header().clientId());
@@ -97,11 +110,7 @@ final class DeletionFinder {
                 && series.path != null
                 && create.detail() != ZnodeChange.Detail.EPHEMERAL
                 && (ZnodeChange.isWithin(create.path(), series.path)
-                        || parent(create.path()).equals(parent(series.path)));
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+                        || ZnodePaths.parent(create.path()).equals(ZnodePaths.parent(series.path)));
     }
 
     private static boolean hasPaused(Series series, TxnHeader now) {
@@ -126,22 +135,9 @@ final class DeletionFinder {
             znodes += series.znodes[depth];
         }
         if (first != null) {
-            Deletion deletion = new Deletion(series.path, first, znodes);
-            largest = largest == null || znodes >= largest.znodes() ? deletion : largest;
-            latest.add(deletion);
-            latest.sort(Comparator.comparing(each -> each.first().zxid()));
-            latest.subList(0, Math.max(0, latest.size() - LATEST)).clear();
+            found.accept(
+                    new Incident(Incident.Kind.DELETION, series.path, first, series.last, znodes, series.isRoutine));
         }
-    }
-
-    /** Returns the largest deletion and the latest ones, oldest first. */
-    List<Deletion> found() {
-        endAll();
-        List<Deletion> found = new ArrayList<>(latest);
-        if (largest != null && !found.contains(largest)) {
-            found.add(0, largest);
-        }
-        return found;
     }
 
     /** Returns the number of leading names that two paths share. */
@@ -155,13 +151,5 @@ final class DeletionFinder {
             depth += left == '/' && i > 1 ? 1 : 0;
         }
         return depth;
-    }
-
-    private static String commonAncestor(String one, String other) {
-        String ancestor = one;
-        while (!ZnodeChange.isWithin(other, ancestor)) {
-            ancestor = parent(ancestor);
-        }
-        return ancestor;
     }
 }

@@ -4,8 +4,11 @@ import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.ArchiveException;
 import io.matriarch.cli.archive.ConfigArgument;
 import io.matriarch.cli.archive.Moment;
+import io.matriarch.cli.archive.MomentParser;
+import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.config.ToolConfig;
@@ -22,6 +25,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +46,8 @@ import picocli.CommandLine.Spec;
         description = {
             "List who changed a znode and its descendants, and when.%n",
             "The command reads a backup or the data directory of a Matriarch or ZooKeeper server, which may be running."
-                    + " It changes nothing. After a deletion, it prints the restore command that undoes it. Exit codes: 0 on"
+                    + " It changes nothing. It starts with a summary of the deletions and overwrites, each with the command that"
+                    + " undoes it. Exit codes: 0 on"
                     + " success, 1 if the history cannot be read, 2 for invalid arguments.%n"
         },
         footerHeading = "%nExamples:%n",
@@ -55,6 +61,10 @@ public final class HistoryCommand implements Callable<Integer> {
     /** The directories below a dataDir that an operator may give in its place. */
     private static final Pattern SUBDIRECTORY =
             Pattern.compile("version-2|former\\.\\d+|" + SessionRecordFiles.DIRECTORY);
+
+    private static final int MAX_ON_TERMINAL = 20;
+    private static final String OTHER_RECORDS =
+            " If it connected to another Matriarch server, add that server with --clients-from.";
 
     @Spec
     private CommandSpec spec;
@@ -80,19 +90,25 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "TIME|ZXID",
-            converter = Moment.Parser.class,
-            description = "Omit earlier changes. Examples: '10m ago', 2026-03-01T14:05:00Z, 0x100000005.")
+            converter = MomentParser.class,
+            description = "Omit earlier changes. Examples: 13:05, '1h30m ago', 2026-03-01T14:05:00Z, 0x100000005.")
     private @Nullable Moment since;
 
     @Option(
             names = "--until",
             paramLabel = "TIME|ZXID",
-            converter = Moment.Parser.class,
+            converter = MomentParser.class,
             description = "Omit later changes.")
     private @Nullable Moment until;
 
     @Option(names = "--no-descendants", description = "List only the changes to PATH itself.")
     private boolean omitsDescendants;
+
+    @Option(names = "--summary", description = "Print only the deletions and overwrites, not each change.")
+    private boolean isSummary;
+
+    @Option(names = "--all", description = "List every change on a terminal too, not only the latest 20.")
+    private boolean listsAll;
 
     @Option(names = "--diff", description = "Show the changed data and ACLs.")
     private boolean showsDiff;
@@ -105,24 +121,26 @@ public final class HistoryCommand implements Callable<Integer> {
             paramLabel = "DIR|URL",
             split = ",",
             description =
-                    "The data directories or admin ports of other servers. Only the server that a client connected to"
+                    "The data directories or admin ports of other servers (default: the admin ports of the running ones). Only the server that a client connected to"
                             + " knows its address and users. Admin ports need an administrator's --auth, and HTTPS uses"
                             + " the stores of --client-configuration.")
     private List<String> clientSources = List.of();
 
     @Mixin
-    private ConnectionOptions connection =
-            new ConnectionOptions("Used for the printed restore command. Default: from the stored configuration.");
+    private ConnectionOptions connection = new ConnectionOptions(
+            "The servers to query for clients, and to name in the printed command. Default: those of the source.");
 
     @Override
     public Integer call() throws InterruptedException {
-        HistoryScan.Query query = query();
+        validatePath();
         PrintWriter out = spec.commandLine().getOut();
-        HistoryPrinter printer = isJson
-                ? new HistoryJson(out, showsDiff)
-                : new HistoryText(out, showsDiff, AnsiStyle.isWanted(), ZoneId.systemDefault());
         try {
+            period(since, until);
             Archive archive = Archive.open(source, logDir);
+            HistoryScan.Query query = new HistoryScan.Query(
+                    path,
+                    !omitsDescendants,
+                    period(resolved("--since", since, archive), resolved("--until", until, archive)));
             SessionClients clients = clients();
             archive.unusableSnapshots().forEach(problem -> note("some history may be missing: " + problem));
             if (archive.ranges().get(0).first().isOfRestored()) {
@@ -130,17 +148,7 @@ public final class HistoryCommand implements Callable<Integer> {
                         "the history starts with a restore of the whole database. For earlier changes, use --from with an older backup,"
                                 + " or with a directory version-2/former.N of a server.");
             }
-            HistoryScan scan = new HistoryScan(
-                    query,
-                    clients,
-                    printer,
-                    out,
-                    new Progress(spec.commandLine().getErr(), AnsiStyle.isTerminal()));
-            try {
-                scan.run(archive);
-            } finally {
-                conclude(scan, clients, printer);
-            }
+            HistoryScan scan = print(archive, query, clients, out);
             if (scan.changes() == 0) {
                 note(
                         scan.hasExisted()
@@ -160,39 +168,146 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private HistoryScan.Query query() {
+    /** Reads the history twice, because the summary comes first and decides whether other servers must be queried. */
+    private HistoryScan print(Archive archive, HistoryScan.Query query, SessionClients clients, PrintWriter out)
+            throws IOException, InterruptedException {
+        HistoryPrinter printer = isJson
+                ? new HistoryJson(out, showsDiff)
+                : new HistoryText(out, showsDiff, AnsiStyle.isWanted(), ZoneId.systemDefault());
+        Progress progress = new Progress(spec.commandLine().getErr(), AnsiStyle.isTerminal());
+        HistoryScan first = new HistoryScan(query, clients, isSummary ? printer : HistoryPrinter.SILENT, out, progress);
+        first.skip(isSummary ? Long.MAX_VALUE : 0);
+        ArchiveException damage = null;
+        try {
+            first.run(archive);
+        } catch (ArchiveException e) {
+            damage = e; // The incidents before the damage can still be undone.
+        }
+        String servers = servers(first);
+        boolean isAnyUnknown = first.unknownClients() > 0
+                || first.incidents().shown().stream().anyMatch(incident -> clients.of(incident.first()) == null);
+        if (isAnyUnknown && servers != null && clientSources.isEmpty()) {
+            queryServers(servers, clients);
+        }
+        if (!isJson || isSummary) {
+            summarize(first.incidents(), servers, clients, printer);
+        }
+        if (isSummary && damage != null) {
+            throw damage;
+        } else if (isSummary) {
+            return first;
+        }
+        HistoryScan second = new HistoryScan(query, clients, printer, out, progress);
+        if (AnsiStyle.isTerminal() && !isJson && !listsAll && first.changes() > MAX_ON_TERMINAL) {
+            second.skip(first.changes() - MAX_ON_TERMINAL);
+            note("showing the latest " + MAX_ON_TERMINAL + " of " + first.changes() + " changes; --all lists all.");
+        }
+        try {
+            second.run(archive);
+        } finally {
+            if (isJson) {
+                summarize(first.incidents(), servers, clients, printer);
+            }
+        }
+        if (second.unknownClients() > 0 && clientSources.isEmpty()) {
+            note("the client is unknown for " + second.unknownClients() + " of " + second.changes() + " changes."
+                    + OTHER_RECORDS);
+        }
+        return second;
+    }
+
+    /** A zoo.cfg is preferred to the stored configuration, which a copy may have from other servers. */
+    private @Nullable String servers(HistoryScan scan) {
+        if (connection.hasServers()) {
+            return connection.connectString();
+        } else if (!ConfigArgument.isConfig(source)) {
+            return RestoreSuggestion.serversIn(scan.configuration());
+        }
+        List<Address> configured = ConfigArgument.clientAddresses(source);
+        return configured.isEmpty()
+                ? null
+                : configured.stream().map(Address::toString).collect(Collectors.joining(","));
+    }
+
+    private @Nullable Moment resolved(String option, @Nullable Moment given, Archive archive) throws IOException {
+        Moment moment = given == null ? null : archive.interpret(given);
+        if (moment instanceof Moment.AtTime at) {
+            note(option + " is " + Moment.format(at.millis(), at.time().getZone()) + ".");
+        } else if (moment instanceof Moment.AtZxid at && given instanceof Moment.Decimal) {
+            note(option + " is zxid " + at.zxid() + ".");
+        }
+        return moment;
+    }
+
+    private void validatePath() {
+        path = ZnodePaths.withoutTrailingSlash(path);
         try {
             PathUtils.validatePath(path);
         } catch (IllegalArgumentException e) {
             throw usage("Invalid PATH '" + LogText.escape(path)
-                    + "': expected a znode path that starts with / and does not end with /, such as /app.");
+                    + "': expected a znode path that starts with /, such as /app.");
         }
-        Period period = new Period(since, until);
-        if (since instanceof Moment.Latest) {
+    }
+
+    private Period period(@Nullable Moment start, @Nullable Moment end) {
+        Period period = new Period(start, end);
+        if (start instanceof Moment.Latest) {
             throw usage("Invalid value 'latest' for --since: expected a time or a zxid, such as '10m ago'.");
         } else if (period.isReversed()) {
             throw usage("--since is later than --until: swap them.");
         }
-        return new HistoryScan.Query(path, !omitsDescendants, period);
+        return period;
     }
 
-    /** Prints the restore commands. They are valid even if damage ended the scan early. */
-    private void conclude(HistoryScan scan, SessionClients clients, HistoryPrinter printer) {
-        String servers = connection.connectString();
+    private void summarize(
+            Incidents incidents, @Nullable String servers, SessionClients clients, HistoryPrinter printer) {
+        // The path of an incident includes any chroot.
         RestoreSuggestion restore = new RestoreSuggestion(
                 source,
                 logDir,
-                servers != null ? servers : RestoreSuggestion.serversIn(scan.configuration()),
+                servers == null ? null : servers.replaceFirst("/.*", ""),
                 connection.client().arguments());
-        List<Deletion> deletions = scan.deletions();
-        deletions.forEach(
-                deletion -> printer.deletion(deletion, clients.of(deletion.first()), restore.command(deletion)));
-        if (!deletions.isEmpty() && restore.servers() == null) {
+        List<Incident> shown = incidents.shown();
+        shown.forEach(incident -> printer.incident(incident, clients.of(incident.first()), restore.command(incident)));
+        if (!shown.isEmpty() && servers == null) {
             note("replace " + RestoreSuggestion.PLACEHOLDER + " with the connect string, or pass it with --servers.");
         }
-        if (scan.unknownClients() > 0 && clientSources.isEmpty()) {
-            note("the client is unknown for " + scan.unknownClients() + " of " + scan.changes()
-                    + " changes. If it connected to another Matriarch server, add that server with --clients-from.");
+        if (incidents.total() > shown.size()) {
+            note((incidents.total() - shown.size())
+                    + " more deletions or overwrites are not shown. To see them, narrow PATH, --since or --until.");
+        }
+        if (isSummary && shown.isEmpty()) {
+            note("nothing was deleted or overwritten in this period.");
+        } else if (isSummary && shown.stream().anyMatch(incident -> clients.of(incident.first()) == null)) {
+            note("a client is unknown." + OTHER_RECORDS);
+        }
+    }
+
+    private void queryServers(String servers, SessionClients clients) throws InterruptedException {
+        List<Address> addresses;
+        try {
+            addresses = new ConnectStringParser(servers)
+                    .getServerAddresses().stream()
+                            .map(address -> new Address(address.getHostString(), address.getPort()))
+                            .toList();
+        } catch (IllegalArgumentException e) {
+            throw usage("Invalid --servers '" + servers + "': expected host:port[,host:port...].");
+        }
+        ClientAccess access = access();
+        for (URI admin : AdminPorts.of(addresses, access)) {
+            fetch(clients, admin, access);
+        }
+    }
+
+    private void fetch(SessionClients clients, URI admin, ClientAccess access) throws InterruptedException {
+        try {
+            clients.fetch(admin, access);
+        } catch (IOException e) {
+            note("cannot read the session record of " + admin + ": "
+                    + (e instanceof ConnectException
+                            ? "cannot connect. Check the host and the admin port"
+                            : LogText.escape(String.valueOf(e.getMessage())))
+                    + ".");
         }
     }
 
@@ -203,15 +318,7 @@ public final class HistoryCommand implements Callable<Integer> {
         read(clients, dataDir(source));
         for (String other : clientSources) {
             if (other.matches("(?i)https?://.*")) {
-                try {
-                    clients.fetch(uri(other), access);
-                } catch (IOException e) {
-                    note("cannot read the session record of " + other + ": "
-                            + (e instanceof ConnectException
-                                    ? "cannot connect. Check the host and the admin port"
-                                    : LogText.escape(String.valueOf(e.getMessage())))
-                            + ".");
-                }
+                fetch(clients, uri(other), access);
                 continue;
             }
             Path dataDir = dataDir(Path.of(other));

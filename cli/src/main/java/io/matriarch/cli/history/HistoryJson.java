@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Prints one JSON object per line, in ASCII. The field {@code type} is range, gap, change or deletion. */
+/** Prints one JSON object per line, in ASCII. The field {@code type} is range, gap, change, deletion or overwrite. */
 final class HistoryJson implements HistoryPrinter {
     private final JsonMapper mapper =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -67,10 +67,12 @@ final class HistoryJson implements HistoryPrinter {
     }
 
     @Override
-    public void deletion(Deletion deletion, @Nullable SessionClient client, String command) {
-        print(transaction("deletion", deletion.first(), client)
-                .put("path", deletion.path())
-                .put("znodes", deletion.znodes())
+    public void incident(Incident incident, @Nullable SessionClient client, String command) {
+        print(transaction(
+                        incident.kind() == Incident.Kind.DELETION ? "deletion" : "overwrite", incident.first(), client)
+                .put("path", incident.path())
+                .put("znodes", incident.znodes())
+                .put("lastZxid", incident.last().toString())
                 .put("restoreCommand", command));
     }
 

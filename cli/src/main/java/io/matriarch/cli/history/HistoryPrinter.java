@@ -15,6 +15,21 @@ interface HistoryPrinter {
         static final Previous NONE = new Previous(null, List.of());
     }
 
+    /** Prints nothing, for a scan that only collects the summary. */
+    HistoryPrinter SILENT = new HistoryPrinter() {
+        @Override
+        public void range(RestorableRange range) {}
+
+        @Override
+        public void gap(RestorableRange range, String problem) {}
+
+        @Override
+        public void change(ZnodeChange change, Previous previous, @Nullable SessionClient client) {}
+
+        @Override
+        public void incident(Incident incident, @Nullable SessionClient client, String command) {}
+    };
+
     /** Prints the start of a stretch of history without a gap. */
     void range(RestorableRange range);
 
@@ -23,6 +38,6 @@ interface HistoryPrinter {
 
     void change(ZnodeChange change, Previous previous, @Nullable SessionClient client);
 
-    /** Prints a deletion and the command that restores it. */
-    void deletion(Deletion deletion, @Nullable SessionClient client, String command);
+    /** Prints a deletion or an overwrite, and the command that undoes it. */
+    void incident(Incident incident, @Nullable SessionClient client, String command);
 }

@@ -7,6 +7,7 @@ import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.history.HistoryPrinter.Previous;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.internal.changes.ZnodeChange;
 import io.matriarch.server.internal.changes.ZnodeChange.Detail;
@@ -43,7 +44,9 @@ final class HistoryScan implements Archive.Visitor {
     private final HistoryPrinter printer;
     private final PrintWriter out;
     private final Progress progress;
+    private final Incidents incidents = new Incidents();
     private final DeletionFinder deletions;
+    private final OverwriteFinder overwrites = new OverwriteFinder(incidents::add);
 
     /** The znodes that earlier operations of the current multi wrote. The tree does not have these changes yet. */
     private final Map<String, Previous> written = new HashMap<>();
@@ -52,6 +55,7 @@ final class HistoryScan implements Archive.Visitor {
     private long stopMillis = Long.MAX_VALUE;
     private long transactions;
     private long changes;
+    private long skipped;
     private long unknownClients;
     private boolean hasExisted;
     private String configuration = "";
@@ -62,7 +66,12 @@ final class HistoryScan implements Archive.Visitor {
         this.printer = printer;
         this.out = out;
         this.progress = progress;
-        this.deletions = new DeletionFinder(query.root);
+        this.deletions = new DeletionFinder(query.root, incidents::add);
+    }
+
+    /** Omits the first {@code count} changes from the output. */
+    void skip(long count) {
+        skipped = count;
     }
 
     void run(Archive archive) throws IOException {
@@ -109,6 +118,7 @@ final class HistoryScan implements Archive.Visitor {
 
     private void leaveRange() {
         deletions.endAll();
+        overwrites.endAll();
         if (range != null && range.problem() != null && !query.period.isAfter(range.last(), range.lastMillis())) {
             progress.clear();
             printer.gap(range, range.problem());
@@ -124,8 +134,15 @@ final class HistoryScan implements Archive.Visitor {
 
     private void noteConfiguration(DataTree tree) {
         Znode config = tree.find(DataTree.CONFIG);
-        configuration =
-                config == null || config.data() == null ? "" : config.data().asUtf8();
+        // An older release restored this znode with the addresses of the source's servers.
+        Znode marker = tree.find("/zookeeper");
+        boolean isInherited = config != null
+                && marker != null
+                && RestoredTree.marker(tree).isOfRestored()
+                && config.mtime() < marker.mtime();
+        configuration = config == null || config.data() == null || isInherited
+                ? ""
+                : config.data().asUtf8();
     }
 
     @Override
@@ -158,8 +175,17 @@ final class HistoryScan implements Archive.Visitor {
         hasExisted |= isCovered;
         Znode node = isShown || change.operation() == Operation.DELETE ? before.find(change.path()) : null;
         // A znode that the same multi created cannot be restored either.
-        deletions.take(change, isShown, node == null || node.ephemeralOwner() != 0);
+        deletions.take(
+                change,
+                isShown,
+                node == null || node.ephemeralOwner() != 0,
+                node == null || DeletionFinder.isRoutine(node, change.header()));
         if (!isShown) {
+            return;
+        }
+        overwrites.take(change, node);
+        if (changes < skipped) {
+            changes++;
             return;
         }
         Previous previous = written.getOrDefault(
@@ -179,8 +205,11 @@ final class HistoryScan implements Archive.Visitor {
                 client);
     }
 
-    List<Deletion> deletions() {
-        return deletions.found();
+    /** Ends the open series, and returns the deletions and overwrites. */
+    Incidents incidents() {
+        deletions.endAll();
+        overwrites.endAll();
+        return incidents;
     }
 
     long changes() {

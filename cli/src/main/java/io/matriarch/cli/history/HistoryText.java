@@ -91,14 +91,16 @@ final class HistoryText implements HistoryPrinter {
     }
 
     @Override
-    public void deletion(Deletion deletion, @Nullable SessionClient client, String command) {
-        out.print('\n');
+    public void incident(Incident incident, @Nullable SessionClient client, String command) {
         line(
                 AnsiStyle.BOLD,
-                "Deletion of " + count(deletion.znodes(), "znode") + " in " + deletion.path() + " at "
-                        + time(deletion.first().timeMillis()) + " by " + author(deletion.first(), client) + ".");
+                (incident.kind() == Incident.Kind.DELETION ? "Deletion of " : "Overwrite of ")
+                        + count(incident.znodes(), "znode") + " in "
+                        + incident.path() + " at " + time(incident.first().timeMillis()) + " by "
+                        + author(incident.first(), client) + "."
+                        + (incident.isRoutine() ? " This may be the application's ordinary work." : ""));
         // Not escaped, because it must stay exact. A valid znode path has no control characters.
-        out.print("To preview the restore, run this command. Add --yes to apply it.\n  " + command + "\n");
+        out.print("To preview the restore, run this command. Add --yes to apply it.\n  " + command + "\n\n");
     }
 
     private static String author(TxnHeader header, @Nullable SessionClient client) {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.cli.terminal.ShellWords;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.MalformedException;
@@ -7,11 +8,10 @@ import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the {@code matriarch restore} command for a deletion, quoted for a POSIX shell.
+ * Builds the {@code matriarch restore} command that undoes an incident, quoted for a POSIX shell.
  *
  * @param servers the connect string; null if it is unknown
  * @param accessArguments the options for TLS and credentials
@@ -21,20 +21,21 @@ record RestoreSuggestion(
     /** Takes the place of an unknown connect string. */
     static final String PLACEHOLDER = "HOST:PORT";
 
-    String command(Deletion deletion) {
+    String command(Incident incident) {
         List<String> words = new ArrayList<>(List.of(
                 "matriarch", "restore", "--from", source.toAbsolutePath().toString()));
         if (logDir != null) {
             words.addAll(List.of("--log-dir", logDir.toAbsolutePath().toString()));
         }
-        words.addAll(List.of("--before", deletion.first().zxid().toString(), "--path", deletion.path()));
+        words.addAll(List.of("--before", incident.first().zxid().toString(), "--path", incident.path()));
         words.addAll(List.of("--servers", servers == null ? PLACEHOLDER : servers));
         words.addAll(accessArguments);
-        return words.stream().map(RestoreSuggestion::quoted).collect(Collectors.joining(" "));
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./:=,+@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        words.addAll(
+                incident.kind() == Incident.Kind.DELETION
+                        ? List.of("--deleted-until")
+                        : List.of("--overwrite", "--overwritten-until"));
+        words.add(incident.last().toString());
+        return ShellWords.line(words);
     }
 
     /** Returns the client addresses in the text of {@code /zookeeper/config}; null if it has none. */

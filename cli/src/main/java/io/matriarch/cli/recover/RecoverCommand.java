@@ -1,11 +1,15 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.FreshEpoch;
+import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.recover.StoredSurvivors.Location;
 import io.matriarch.cli.recover.Survivor.History;
+import io.matriarch.cli.terminal.InterruptNotice;
+import io.matriarch.cli.terminal.ShellWords;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.server.DirectoryLocks;
@@ -17,6 +21,7 @@ import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +58,9 @@ import picocli.CommandLine.Spec;
             "  matriarch recover zoo.cfg --yes",
         })
 public final class RecoverCommand implements Callable<Integer> {
+    /** A lost quorum is an outage, so a survivor's last transaction is recent. */
+    private static final Duration MAX_PLAUSIBLE_AGE = Duration.ofDays(1);
+
     @Spec
     private CommandSpec spec;
 
@@ -111,11 +119,12 @@ public final class RecoverCommand implements Callable<Integer> {
         LocalServer server = new LocalServer(config, zooCfg, new RealFileSystem(), warning -> spec.commandLine()
                 .getErr()
                 .println("Warning: " + warning));
-        try {
+        try (InterruptNotice notice =
+                new InterruptNotice("matriarch recover", spec.commandLine().getErr())) {
             DirectoryLocks locks = server.lock(!isConfirmed);
             try {
                 List<Survivor> running = new RunningSurvivors(config, network).find(named);
-                run(server, locations, running, seenEpoch);
+                run(server, locations, running, seenEpoch, notice);
                 return ExitCode.OK;
             } finally {
                 if (locks != null) {
@@ -132,9 +141,9 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private int fail(String message) {
         spec.commandLine().getOut().flush();
-        ("matriarch recover: " + message)
-                .lines()
-                .forEach(line -> spec.commandLine().getErr().println(Wrapping.atTerminal(line)));
+        ("matriarch recover: " + message).lines().forEach(line -> spec.commandLine()
+                .getErr()
+                .println(line.startsWith("  matriarch ") ? line : Wrapping.atTerminal(line)));
         spec.commandLine().getErr().flush();
         return ExitCode.SOFTWARE;
     }
@@ -156,13 +165,18 @@ public final class RecoverCommand implements Callable<Integer> {
                 "Invalid zxid '" + text + "' for --above: expected a number such as 0x500000003 or 21474836483.");
     }
 
-    private void run(LocalServer server, List<Location> locations, List<Survivor> running, long seenEpoch)
+    private void run(
+            LocalServer server,
+            List<Location> locations,
+            List<Survivor> running,
+            long seenEpoch,
+            InterruptNotice notice)
             throws RefusedException, InterruptedException {
         long examinedNanos = System.nanoTime();
         RecoveryText text = new RecoveryText(spec.commandLine().getOut());
         StoredSurvivors stored = new StoredSurvivors(server.config());
         Survivor own = stored.own();
-        History history = usableHistory(own);
+        History history = usableHistory(own, server);
         if (isComplete(server, history)) {
             text.line("Server " + own.sid() + " is already recovered, in epoch " + history.currentEpoch() + ".");
             new NextSteps(text, server).print(true);
@@ -176,8 +190,11 @@ public final class RecoverCommand implements Callable<Integer> {
         if (!isForced) {
             comparison.requireNewest();
         }
-        FreshEpoch fresh =
-                FreshEpoch.after(Math.max(comparison.highestEpoch(), seenEpoch), history.lastWritten(), Instant.now());
+        FreshEpoch fresh = FreshEpoch.after(
+                Math.max(comparison.highestEpoch(), seenEpoch),
+                history.lastWritten(),
+                MAX_PLAUSIBLE_AGE,
+                Instant.now());
         long epoch = fresh.epoch();
         if (epoch > FreshEpoch.HIGHEST) {
             throw new RefusedException("Epoch " + epoch + " would leave too few epochs below the limit of "
@@ -191,6 +208,8 @@ public final class RecoverCommand implements Callable<Integer> {
         if (isConfirmed) {
             awaitLeases(waitMillis, examinedNanos, text);
             FreshEpoch.reserve();
+            notice.enter(
+                    "The recovery is incomplete, and no data was lost. Run the command again before you start the server.");
             recover(server, epoch, text);
         } else {
             text.plan(server, epoch, waitMillis);
@@ -220,16 +239,39 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private static History usableHistory(Survivor own) throws RefusedException {
+    private static History usableHistory(Survivor own, LocalServer server) throws RefusedException {
         History history = own.history();
         if (history == null) {
             throw new RefusedException("Cannot load the data of " + own.name() + ": " + own.problem()
-                    + "\nRecover another survivor, or see 'Damaged file' in docs/disaster-recovery.md.");
+                    + "\nRecover another survivor, or restore a backup." + salvage(server.zooCfg()));
         } else if (history.isEmpty()) {
             throw new RefusedException(
                     "There is no data on " + own.name() + ". Recover another survivor, or restore a backup.");
         }
         return history;
+    }
+
+    /** Returns the way to the newest state that a damaged history still holds. */
+    private static String salvage(Path zooCfg) {
+        try {
+            List<RestorableRange> ranges = Archive.open(zooCfg).ranges();
+            RestorableRange newest = ranges.get(ranges.size() - 1);
+            return " If there is neither, this server's data is intact up to zxid " + newest.last() + " ("
+                    + Instant.ofEpochMilli(newest.lastMillis())
+                    + "). To accept the loss of all later writes, run this command, and follow the steps that it prints:\n  "
+                    + ShellWords.line(List.of(
+                            "matriarch",
+                            "restore",
+                            "--from",
+                            zooCfg,
+                            "--at",
+                            newest.last(),
+                            "--data-dir",
+                            "salvaged",
+                            "--yes"));
+        } catch (IOException nothingLeft) {
+            return " No state of this server can be read; see 'Damaged file' in docs/disaster-recovery.md.";
+        }
     }
 
     /** Whether an earlier run has finished, and the server has not served since. */

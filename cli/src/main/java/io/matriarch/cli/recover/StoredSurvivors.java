@@ -4,6 +4,7 @@ import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.tree.LeaseWait;
+import io.matriarch.core.tree.TreeView;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.internal.disk.StorageSetup;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Examines data directories with the server's own startup code, on an overlay, so that no file changes. */
@@ -130,18 +132,26 @@ final class StoredSurvivors {
                         found.currentEpoch(),
                         found.lastLogged(),
                         highestEpoch,
-                        timeOfLast(found.recent()),
+                        timeOfLast(found),
                         found.ensemble(),
                         LeaseWait.requiredMillis(found.tree())));
     }
 
-    private static @Nullable Instant timeOfLast(List<LogEntry> entries) {
-        return entries.isEmpty()
-                ? null
-                : Instant.ofEpochMilli(
-                        Txn.decode(entries.get(entries.size() - 1).payload())
-                                .header()
-                                .timeMillis());
+    /** Without a transaction after the snapshot, the newest mtime is a lower bound. */
+    private static @Nullable Instant timeOfLast(Recovered found) {
+        List<LogEntry> entries = found.recent();
+        if (!entries.isEmpty()) {
+            return Instant.ofEpochMilli(
+                    Txn.decode(entries.get(entries.size() - 1).payload())
+                            .header()
+                            .timeMillis());
+        }
+        long[] newestMillis = {0};
+        try (TreeView view = found.tree().view()) {
+            view.below(Objects.requireNonNull(found.tree().find("/")), true)
+                    .forEachRemaining(node -> newestMillis[0] = Math.max(newestMillis[0], node.mtime()));
+        }
+        return newestMillis[0] == 0 ? null : Instant.ofEpochMilli(newestMillis[0]);
     }
 
     /** Returns null if there is no valid myid, as in a copy of version-2 alone. */

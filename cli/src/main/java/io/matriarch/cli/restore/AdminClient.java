@@ -72,8 +72,10 @@ final class AdminClient {
     }
 
     /** Downloads a snapshot into {@code directory}, durably and under the name that a server would give it. */
-    Path downloadSnapshot(FileSystem files, Path directory, RestoreOutput output) throws IOException {
-        HttpURLConnection connection = authorized(open("snapshot", DATABASE_TIMEOUT_MILLIS));
+    Path downloadSnapshot(FileSystem files, Path directory, boolean ignoresRateLimit, RestoreOutput output)
+            throws IOException {
+        HttpURLConnection connection =
+                authorized(open("snapshot" + query(true, ignoresRateLimit), DATABASE_TIMEOUT_MILLIS));
         String zxid = connection.getResponseCode() == HttpURLConnection.HTTP_OK
                 ? connection.getHeaderField("last_zxid")
                 : null;
@@ -106,9 +108,10 @@ final class AdminClient {
      * @throws IOException if the server did not receive the whole file
      */
     @Nullable
-    Reply restore(Path snapshot, boolean waitsForLeases, RestoreOutput output) throws IOException {
+    Reply restore(Path snapshot, boolean waitsForLeases, boolean ignoresRateLimit, RestoreOutput output)
+            throws IOException {
         HttpURLConnection connection =
-                authorized(open(waitsForLeases ? "restore" : "restore?wait=false", DATABASE_TIMEOUT_MILLIS));
+                authorized(open("restore" + query(waitsForLeases, ignoresRateLimit), DATABASE_TIMEOUT_MILLIS));
         long size = Files.size(snapshot);
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(size);
@@ -128,6 +131,11 @@ final class AdminClient {
         }
     }
 
+    private static String query(boolean waitsForLeases, boolean ignoresRateLimit) {
+        String parameters = (waitsForLeases ? "" : "&wait=false") + (ignoresRateLimit ? "&rate_limit=false" : "");
+        return parameters.replaceFirst("&", "?");
+    }
+
     /** Describes a rejection together with its fix. */
     static String explained(Reply reply) {
         String problem = reply.toString();
@@ -141,7 +149,7 @@ final class AdminClient {
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
-                        "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later.";
+                        "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Add --ignore-rate-limit, or try again later.";
                     case 503 -> "Check admin.snapshot.enabled and admin.restore.enabled, or restore with --data-dir.";
                     case 507 -> "Free space in the leader's dataDir.";
                     default -> "See the leader's log.";

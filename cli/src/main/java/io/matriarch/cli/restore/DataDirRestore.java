@@ -54,7 +54,8 @@ final class DataDirRestore {
         Path versioned = target.resolve(VERSIONED);
         if (Files.exists(versioned) && !isEmpty(versioned)) {
             throw new RestoreException(
-                    versioned + " already holds data. Stop its server and move it away, or give another --data-dir.");
+                    versioned
+                            + " already holds data. If an earlier run of this command wrote it, use it as it is. Otherwise stop its server and move it away, or give another --data-dir.");
         }
     }
 
@@ -76,7 +77,9 @@ final class DataDirRestore {
     }
 
     /** Writes {@code tree}, which has no sessions of clients, as the state at the start of {@code epoch}. */
-    void run(DataTree tree, long epoch) throws IOException {
+    void run(DataTree tree, long epoch) throws IOException, InterruptedException {
+        output.enter(
+                "No database was written to " + target + ". Run the command again; it removes its unfinished files.");
         Path staging = Files.createDirectories(target.resolve(STAGING));
         Closeable lock = files.tryLock(staging.resolve("lock").toString());
         if (lock == null) {
@@ -93,6 +96,8 @@ final class DataDirRestore {
                 files.restrictToOwner(staged.resolve(name).toString());
             }
             check();
+            output.enter("The restore is complete if " + target.resolve(VERSIONED)
+                    + " has a snapshot. Otherwise, empty that directory and run the command again.");
             publish(staged, target.resolve(VERSIONED));
         } finally {
             try (lock) {
@@ -110,7 +115,7 @@ final class DataDirRestore {
                 + " into the dataDir of every server, owned by the server's user.");
         output.line("     Keep each myid. Do not run this command once per server: each run creates another ensemble.");
         output.line("  3. Start the servers, in any order.");
-        output.line("  4. If they replace the old ensemble, continue its backup with --allow-restored.");
+        output.line("  4. If they replace the old ensemble, run its backup once with --allow-restored.");
     }
 
     private void publish(Path staged, Path versioned) throws IOException {
@@ -143,6 +148,8 @@ final class DataDirRestore {
         createPrivate(files, dataDir.resolve(VERSIONED));
         Zxid label = Zxid.of(epoch, 0);
         tree.advanceTo(label);
+        // Clients follow the addresses in this znode, which would lead them to the source's servers.
+        tree.setConfig("", 0, System.currentTimeMillis());
         long[] written = {0};
         try (FrozenTree view = tree.freeze()) {
             return Path.of(NewDataDirectory.write(files, dataDir.toString(), view.zxid(), ensemble, () -> {

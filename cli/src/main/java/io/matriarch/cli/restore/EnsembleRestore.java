@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
@@ -11,7 +12,9 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.data.Stat;
@@ -21,23 +24,34 @@ import org.jspecify.annotations.Nullable;
 final class EnsembleRestore {
     private static final String VERSIONED = "version-2";
     private static final int POLL_MILLIS = 500;
+    private static final long RECENT_MILLIS = 3_600_000;
 
     private final LiveEnsemble live;
     private final AdminClient admin;
+    private final RestoreOptions options;
     private final boolean waitsForLeases;
-    private final String endCommand;
     private final RestoreOutput output;
     private final FileSystem files;
 
     /** The longest session timeout in the saved database. The wait for leases is rarely longer. */
     private int longestTimeoutMillis;
 
-    EnsembleRestore(
-            LiveEnsemble live, AdminClient admin, boolean waitsForLeases, String endCommand, RestoreOutput output) {
-        this.endCommand = endCommand;
-        this.waitsForLeases = waitsForLeases;
+    /** The znode /zookeeper of the saved database, which has the restore marker ({@link RestoredTree}). */
+    private long markerBefore;
+
+    private long markedMillis;
+
+    /** Whether the leader may have received the database, so that the saved one is needed. */
+    private boolean mayBeReplaced;
+
+    private String undo = "";
+    private boolean areCommandsPrinted;
+
+    EnsembleRestore(LiveEnsemble live, AdminClient admin, RestoreOptions options, RestoreOutput output) {
         this.live = live;
         this.admin = admin;
+        this.options = options;
+        this.waitsForLeases = !options.skipsWait;
         this.output = output;
         this.files = new TolerantFileSystem(new RealFileSystem(), output::warn);
     }
@@ -46,71 +60,119 @@ final class EnsembleRestore {
      * Restores {@code tree}, which has no sessions.
      *
      * @param epoch an epoch that the ensemble's next epoch must exceed
-     * @param saveDir the directory for the copy of the current database, and for the upload
      */
-    void run(DataTree tree, long epoch, Path saveDir) throws IOException, InterruptedException {
-        Path saved = RestoreOutput.unusedName(saveDir, "");
+    void run(DataTree tree, long epoch) throws IOException, InterruptedException {
+        Path saved = RestoreOutput.unusedName(options.saveDir(), "");
         Path upload = saved.resolve("upload.tmp");
         try {
+            Files.createDirectories(saved.getParent());
+            // This fails if another run has just chosen the same name.
+            DataDirRestore.createPrivate(files, Files.createDirectory(saved));
             DataDirRestore.createPrivate(files, saved.resolve(VERSIONED));
-            DataDirRestore.createPrivate(files, saved);
         } catch (IOException e) {
             throw new RestoreException(
                     "Cannot create " + saved + " (" + e + "). Choose a writable directory with --save-dir.", e);
         }
-        boolean isSaved = false;
+        undo = "To bring back the database from before this command:\n  "
+                + options.command(
+                        "restore",
+                        live,
+                        "--from",
+                        saved,
+                        "--at",
+                        "latest",
+                        "--allow-foreign",
+                        "--ignore-rate-limit",
+                        "--save-dir",
+                        saved.resolveSibling(""))
+                + " --yes";
         try {
             // The upload is prepared first, so that the copy misses as few writes as possible.
-            Path snapshot = DataDirRestore.write(files, tree, epoch, EnsembleId.NONE, upload, output);
-            long marker = marker();
+            Path snapshot = prepare(tree, epoch, upload);
             save(saved);
-            isSaved = true;
-            upload(snapshot, marker);
+            output.enter(
+                    "The leader may still replace the whole database. Run 'matriarch ensemble status', and repeat the command if"
+                            + " the zxid is still in the old epoch. " + undo);
+            upload(snapshot);
         } finally {
             DataDirRestore.deleteFlat(upload.resolve(VERSIONED));
             DataDirRestore.deleteFlat(upload);
-            if (!isSaved) {
+            if (mayBeReplaced) {
+                printCommands(false);
+            } else {
                 DataDirRestore.deleteFlat(saved.resolve(VERSIONED));
                 DataDirRestore.deleteFlat(saved);
             }
         }
     }
 
+    private Path prepare(DataTree tree, long epoch, Path upload) throws RestoreException {
+        try {
+            return DataDirRestore.write(files, tree, epoch, EnsembleId.NONE, upload, output);
+        } catch (IOException e) {
+            throw new RestoreException(
+                    "Nothing was changed, because " + upload + " cannot be written: " + e.getMessage()
+                            + ". Choose a --save-dir with room for two copies of the database.",
+                    e);
+        }
+    }
+
+    /** Prints the commands once, and only when the database may have been replaced. A refused run must not offer an undo. */
+    private synchronized void printCommands(boolean mayWait) {
+        if (areCommandsPrinted) {
+            return;
+        }
+        areCommandsPrinted = true;
+        if (new Zxid(markerBefore).isOfRestored() && System.currentTimeMillis() - markedMillis < RECENT_MILLIS) {
+            output.warn("The saved database is itself the result of a restore at " + Instant.ofEpochMilli(markedMillis)
+                    + ". To undo that one too, use the command that it printed.");
+        }
+        output.line(undo);
+        if (mayWait) {
+            output.line("To end a wait for old leases early, which lets two instances of a service lead at once:");
+            output.line("  " + options.command("restore", live, "--end-wait") + " --yes");
+        }
+    }
+
     private void save(Path saved) throws IOException {
         try {
-            Path snapshot = admin.downloadSnapshot(files, saved.resolve(VERSIONED), output);
-            String damage = SnapshotScan.read(files, StoredFile.at(snapshot.toString()), this::noteTimeouts)
+            Path snapshot = admin.downloadSnapshot(files, saved.resolve(VERSIONED), options.ignoresRateLimit, output);
+            String damage = SnapshotScan.read(files, StoredFile.at(snapshot.toString()), this::note)
                     .damage();
             if (damage != null) {
                 throw new RestoreException("the download is damaged: " + damage + ".");
             }
         } catch (IOException e) {
             throw new RestoreException(
-                    "Nothing was changed, because the current database cannot be saved from " + admin + ": "
-                            + e.getMessage(),
+                    "Nothing was changed, because the current database cannot be saved from " + admin + " to " + saved
+                            + ": " + e.getMessage(),
                     e);
         }
-        output.line("Saved the current database. To bring it back, with the same connection options:");
-        output.line("  matriarch restore --from " + RestoreOutput.quoted(saved)
-                + " --at latest --allow-foreign --servers " + RestoreOutput.quoted(live) + " --yes");
+        output.line("Saved the current database in " + saved + ".");
     }
 
-    private void noteTimeouts(SnapshotPiece piece) {
+    private void note(SnapshotPiece piece) {
         if (piece instanceof SnapshotPiece.Tables tables) {
             longestTimeoutMillis = tables.sessions().values().stream().reduce(0, Math::max);
+        } else if (piece instanceof SnapshotPiece.Nodes nodes) {
+            nodes.nodes().stream()
+                    .filter(node -> node.path().equals(ZnodePaths.RESERVED))
+                    .forEach(node -> {
+                        markerBefore = node.mzxid();
+                        markedMillis = node.mtime();
+                    });
         }
     }
 
-    private void upload(Path snapshot, long markerBefore) throws IOException, InterruptedException {
-        try (LeaseWaitProgress wait = new LeaseWaitProgress(admin, output)) {
+    private void upload(Path snapshot) throws IOException, InterruptedException {
+        try (LeaseWaitProgress wait = new LeaseWaitProgress(admin, output, () -> printCommands(true))) {
             if (waitsForLeases) {
-                // Printed before the upload, because the leader may be lost before it reports the wait.
-                output.line("To end a wait for old leases early, which lets two instances of a service lead at once,"
-                        + " with the same connection options:");
-                output.line("  " + endCommand);
                 wait.start();
             }
             AdminClient.Reply reply = send(snapshot);
+            mayBeReplaced = reply == null
+                    || mayHaveRestored(reply)
+                    || (reply.isSuccess() && reply.fields().has("last_zxid"));
             // The session has expired if the restore took effect.
             live.close();
             if (reply != null && reply.isSuccess() && reply.fields().has("last_zxid")) {
@@ -121,7 +183,8 @@ final class EnsembleRestore {
                 throw new RestoreException(
                         "Nothing was changed. The leader rejected the restore: " + AdminClient.explained(reply));
             } else {
-                awaitOutcome(markerBefore, reply == null ? "no response" : reply.toString());
+                printCommands(waitsForLeases);
+                awaitOutcome(reply == null ? "no response" : reply.toString());
             }
         }
         output.line("Restored the database. All sessions have expired, and the ensemble continues in a higher epoch.");
@@ -129,7 +192,7 @@ final class EnsembleRestore {
 
     private AdminClient.@Nullable Reply send(Path snapshot) throws RestoreException {
         try {
-            return admin.restore(snapshot, waitsForLeases, output);
+            return admin.restore(snapshot, waitsForLeases, options.ignoresRateLimit, output);
         } catch (IOException e) {
             throw new RestoreException(
                     "Nothing was changed: the upload to " + admin + " failed (" + e.getMessage() + "). Try again.", e);
@@ -164,7 +227,7 @@ final class EnsembleRestore {
                 || reply.status() == HttpURLConnection.HTTP_BAD_GATEWAY;
     }
 
-    private void awaitOutcome(long markerBefore, String reason) throws IOException, InterruptedException {
+    private void awaitOutcome(String reason) throws IOException, InterruptedException {
         output.line("The leader did not confirm the restore (" + reason
                 + "). Checking the ensemble, which accepts no session until old leases have run out.");
         long deadline =
@@ -194,7 +257,7 @@ final class EnsembleRestore {
 
     /** Returns the restore marker ({@link RestoredTree}); 0 if the caller may not read it. */
     private long marker() throws IOException, InterruptedException {
-        Stat stat = live.stats(List.of(ZnodePaths.RESERVED)).get(ZnodePaths.RESERVED);
+        Stat stat = live.tree().stats(List.of(ZnodePaths.RESERVED)).get(ZnodePaths.RESERVED);
         return stat == null ? 0 : stat.getMzxid();
     }
 }

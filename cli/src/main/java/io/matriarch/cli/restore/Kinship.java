@@ -1,12 +1,14 @@
 package io.matriarch.cli.restore;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.ArchiveException;
 import io.matriarch.cli.archive.Moment;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
+import io.matriarch.cli.subtree.LiveZnode;
+import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
@@ -15,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.data.Stat;
 
 /** The evidence on whether a saved tree is from the history of the running ensemble. */
@@ -23,9 +27,15 @@ enum Kinship {
     SAME,
     /** The ensemble has no data, or nothing shows where its data is from. */
     UNKNOWN,
-    FOREIGN;
+    /** The znodes or the restore marker show another history. */
+    FOREIGN,
+    /** The ensemble IDs differ. A copy has the same znodes as its source, so nothing else counts then. */
+    OTHER_ID;
 
     private static final int HEX = 16;
+
+    /** Matches the JSON of a member and the text of a standalone server. */
+    private static final Pattern ID = Pattern.compile("ensembleId\"?: ?\"?([0-9a-f]{16})");
 
     /** Allows for the clocks of different leaders. */
     private static final long CLOCK_SKEW_MILLIS = 60_000;
@@ -37,15 +47,23 @@ enum Kinship {
         EnsembleId liveId = idOf(live);
         if (savedId.isKnown() && savedId.equals(liveId)) {
             return SAME;
+        } else if (savedId.conflictsWith(liveId)) {
+            return OTHER_ID;
         }
-        LiveZnode root = live.read(List.of(ZnodePaths.ROOT)).getOrDefault(ZnodePaths.ROOT, LiveZnode.UNREADABLE);
+        // No history loses the marker of a restore, except through a later one.
+        Zxid marker = RestoredTree.marker(saved);
+        Stat reserved = live.tree().stats(List.of(ZnodePaths.RESERVED)).get(ZnodePaths.RESERVED);
+        if (marker.isOfRestored() && reserved != null && reserved.getMzxid() < marker.value()) {
+            return FOREIGN;
+        }
+        LiveZnode root = Objects.requireNonNullElse(live.tree().read(ZnodePaths.ROOT, true), LiveZnode.UNREADABLE);
         List<String> paths = root.children().stream()
                 .map(name -> ZnodePaths.child(ZnodePaths.ROOT, name))
                 .filter(path -> !ZnodePaths.isReserved(path))
                 .toList();
         long savedMillis = newestMillis(saved);
         boolean isForeign = false;
-        Map<String, Stat> tops = live.stats(paths);
+        Map<String, Stat> tops = live.tree().stats(paths);
         for (Map.Entry<String, Stat> top : tops.entrySet()) {
             Stat stat = top.getValue();
             Znode znode = saved.find(top.getKey());
@@ -53,9 +71,8 @@ enum Kinship {
                 return SAME;
             }
             // In one history, a znode that is older than the saved tree and still exists is part of that tree.
-            isForeign |= savedId.conflictsWith(liveId)
-                    || stat.getCzxid() <= saved.lastApplied().value()
-                    || stat.getCtime() < savedMillis - CLOCK_SKEW_MILLIS;
+            isForeign |=
+                    stat.getCzxid() <= saved.lastApplied().value() || stat.getCtime() < savedMillis - CLOCK_SKEW_MILLIS;
         }
         Stat oldest = tops.values().stream()
                 .min(Comparator.comparingLong(Stat::getCzxid))
@@ -91,13 +108,12 @@ enum Kinship {
     private static EnsembleId idOf(LiveEnsemble live) {
         for (Address server : live.servers()) {
             try {
-                String id = new JsonMapper()
-                        .readTree(FourLetterWord.ask(live.quickNetwork(), server, "peer"))
-                        .path("ensembleId")
-                        .asText();
-                return new EnsembleId(Long.parseUnsignedLong(id, HEX));
-            } catch (IOException | NumberFormatException e) {
-                // The server is down, standalone or a ZooKeeper server.
+                Matcher id = ID.matcher(FourLetterWord.ask(live.quickNetwork(), server, "peer"));
+                if (id.find()) {
+                    return new EnsembleId(Long.parseUnsignedLong(id.group(1), HEX));
+                }
+            } catch (IOException e) {
+                // The server is down or a ZooKeeper server.
             }
         }
         return EnsembleId.NONE;

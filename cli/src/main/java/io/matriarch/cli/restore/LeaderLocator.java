@@ -88,6 +88,11 @@ final class LeaderLocator {
     }
 
     private Zxid zxidOf(Address server) throws IOException {
+        return zxidOf(network, server);
+    }
+
+    /** Returns the last zxid that a serving server has applied. */
+    static Zxid zxidOf(Network network, Address server) throws IOException {
         String prefix = "Zxid: ";
         return FourLetterWord.ask(network, server, "srvr")
                 .lines()

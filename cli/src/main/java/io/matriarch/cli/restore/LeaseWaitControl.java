@@ -1,9 +1,6 @@
 package io.matriarch.cli.restore;
 
 import java.io.IOException;
-import java.net.URI;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** Predicts and ends the wait for old leases, through the leader's restore command. Neither needs a session. */
 final class LeaseWaitControl {
@@ -17,13 +14,6 @@ final class LeaseWaitControl {
         this.live = live;
         this.admin = admin;
         this.output = output;
-    }
-
-    /** Returns the command line that ends a wait. */
-    static String endCommand(LiveEnsemble live, List<URI> adminUrls) {
-        String urls = adminUrls.stream().map(URI::toString).collect(Collectors.joining(","));
-        return "matriarch restore --end-wait --servers " + RestoreOutput.quoted(live)
-                + (urls.isEmpty() ? "" : " --admin " + RestoreOutput.quoted(urls)) + " --yes";
     }
 
     /** Prints how long the wait would be if the database were replaced now. */

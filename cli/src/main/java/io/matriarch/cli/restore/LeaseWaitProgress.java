@@ -12,6 +12,7 @@ final class LeaseWaitProgress implements AutoCloseable {
 
     private final AdminClient admin;
     private final RestoreOutput output;
+    private final Runnable onWait;
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "restore-progress");
         thread.setDaemon(true);
@@ -22,7 +23,9 @@ final class LeaseWaitProgress implements AutoCloseable {
     private long beganNanos;
     private boolean isClosed;
 
-    LeaseWaitProgress(AdminClient admin, RestoreOutput output) {
+    /** @param onWait runs when a wait starts */
+    LeaseWaitProgress(AdminClient admin, RestoreOutput output, Runnable onWait) {
+        this.onWait = onWait;
         this.admin = admin;
         this.output = output;
     }
@@ -63,6 +66,7 @@ final class LeaseWaitProgress implements AutoCloseable {
             output.line(
                     "The database is in place. The servers accept no new session for " + waitMillis
                             + " ms, the longest session timeout of a client that owned an ephemeral znode, so that old leases run out.");
+            onWait.run();
         } else if (waitMillis > 0) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
             output.progress(() -> "Waiting for old leases: " + seconds + " of " + (waitMillis + 999L) / 1000 + " s");

@@ -1,25 +1,33 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.archive.ArchiveException;
+import io.matriarch.cli.archive.ConfigArgument;
 import io.matriarch.cli.archive.FreshEpoch;
 import io.matriarch.cli.archive.Moment;
 import io.matriarch.cli.archive.RestorePoint;
+import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.LimitHints;
+import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.subtree.SparseTree;
+import io.matriarch.cli.subtree.SubtreeException;
 import io.matriarch.cli.terminal.AnsiStyle;
+import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
-import io.matriarch.core.tree.Znode;
+import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -42,7 +50,8 @@ import picocli.CommandLine.Spec;
             "Restore a subtree or the whole database as it was at a time or zxid.%n",
             "With --path, the command restores the data and ACLs of one subtree into a running Matriarch or ZooKeeper ensemble,"
                     + " through client requests. It skips ephemeral znodes, keeps newer changes by default, and can be run again"
-                    + " after an interruption. It cannot restore stat fields or sequence counters.%n",
+                    + " after an interruption. It advances sequence counters, but cannot restore stat fields. 'matriarch history' prints"
+                    + " the command that undoes a deletion.%n",
             "Without --path, it restores the whole database: into a running Matriarch ensemble, or into a new data directory. All"
                     + " sessions expire, and the epoch rises, so zxids never repeat. If clients owned ephemeral znodes, the servers"
                     + " then accept no new session for the longest of their session timeouts, so that old leases run out.%n",
@@ -56,6 +65,11 @@ import picocli.CommandLine.Spec;
             "  matriarch restore --from /backup --at latest --data-dir restored --yes"
         })
 public final class RestoreCommand implements Callable<Integer> {
+    private static final String EXTRA_BUFFER = "zookeeper.jute.maxbuffer.extrasize";
+
+    private static final int OWN_SERVER_TIMEOUT_MILLIS = 1_000;
+    private static final Duration MAX_BACKUP_AGE = Duration.ofDays(365);
+
     @Spec
     private CommandSpec spec;
 
@@ -68,96 +82,166 @@ public final class RestoreCommand implements Callable<Integer> {
             // Silence the client library's log. The command reports all relevant errors.
             System.setProperty("matriarch.log.level", "OFF");
         }
+        if (System.getProperty(EXTRA_BUFFER) == null) {
+            // The client rejects larger data in a response, although the servers may have a higher jute.maxbuffer.
+            System.setProperty(EXTRA_BUFFER, Integer.toString(Network.MAX_LENGTH_BYTES));
+        }
         options.validate();
         PrintWriter err = spec.commandLine().getErr();
+        InterruptNotice notice = new InterruptNotice("matriarch restore", err);
         RestoreOutput output = new RestoreOutput(
-                spec.commandLine().getOut(), new Progress(err, AnsiStyle.isTerminal()), options.isVerbose);
-        try {
+                spec.commandLine().getOut(), new Progress(err, AnsiStyle.isTerminal()), notice, options.isVerbose);
+        String problem;
+        try (notice) {
             if (options.endsWait) {
                 endWait(output);
+            } else if (options.dataDir != null) {
+                restoreDataDir(options.dataDir, output);
             } else {
-                restore(output);
+                restoreOnline(output);
             }
             if (!options.isConfirmed) {
+                boolean replacesAll = !options.isSubtree() && options.dataDir == null;
                 output.line("Dry run: nothing was changed. Add --yes to "
-                        + (options.endsWait ? "end a wait." : "restore."));
+                        + (options.endsWait
+                                ? "end a wait."
+                                : replacesAll ? "REPLACE THE WHOLE DATABASE." : "restore."));
             }
             return ExitCode.OK;
+        } catch (RestoreException | ArchiveException | SubtreeException e) {
+            problem = e.getMessage();
         } catch (IOException e) {
-            output.endProgress();
             // The message of a file system error is often just a path.
-            err.println("matriarch restore: " + (e instanceof FileSystemException ? e : e.getMessage()));
-            return ExitCode.SOFTWARE;
+            problem = (e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()))
+                            .replaceFirst("\\.?$", ". ")
+                    + notice.state();
         } catch (OutOfMemoryError e) {
-            output.endProgress();
-            err.println("matriarch restore: " + LimitHints.outOfMemory());
-            return ExitCode.SOFTWARE;
+            problem = LimitHints.outOfMemory() + "\n" + notice.state();
         }
+        output.endProgress();
+        err.println("matriarch restore: " + problem);
+        return ExitCode.SOFTWARE;
     }
 
     private void endWait(RestoreOutput output) throws IOException, InterruptedException {
         try (LiveEnsemble live = options.ensemble()) {
             AdminClient leader = new LeaderLocator(live).find(options.adminUrls).admin();
+            output.enter(
+                    options.isConfirmed ? "The wait may have ended. Run the command again." : "Nothing was changed.");
             new LeaseWaitControl(live, leader, output).end(options.isConfirmed);
         }
     }
 
-    private void restore(RestoreOutput output) throws IOException, InterruptedException {
-        Path dataDir = options.dataDir;
-        if (dataDir != null) {
-            DataDirRestore restore = new DataDirRestore(dataDir, output);
-            restore.check();
-            Archive archive = Archive.open(options.from, options.logDir);
-            DataTree tree = load(archive, output);
-            long epoch = newEpoch(archive, highestEpoch(archive, tree), output);
-            int waitMillis = options.skipsWait ? 0 : LeaseWait.requiredMillis(tree);
-            RestoredTree.expireSessions(tree);
-            LeaseWait.begin(tree, waitMillis);
-            restore.preview(tree, epoch);
-            if (options.isConfirmed) {
-                restore.run(tree, epoch);
-            }
-            return;
+    private void restoreDataDir(Path dataDir, RestoreOutput output) throws IOException, InterruptedException {
+        DataDirRestore restore = new DataDirRestore(dataDir, output);
+        restore.check();
+        Archive archive = Archive.open(options.from, options.logDir);
+        RestorePoint point = resolve(archive, output);
+        DataTree tree = archive.load(point.zxid());
+        warnIfUncommitted(
+                point,
+                new Network(null, OWN_SERVER_TIMEOUT_MILLIS),
+                ConfigArgument.clientAddresses(options.from),
+                output);
+        long epoch = newEpoch(archive, highestEpoch(archive, tree), output);
+        int waitMillis = options.skipsWait ? 0 : LeaseWait.requiredMillis(tree);
+        RestoredTree.expireSessions(tree);
+        LeaseWait.begin(tree, waitMillis);
+        restore.preview(tree, epoch);
+        if (options.isConfirmed) {
+            restore.run(tree, epoch);
         }
+    }
+
+    private void restoreOnline(RestoreOutput output) throws IOException, InterruptedException {
         try (LiveEnsemble live = options.ensemble()) {
             Archive archive = Archive.open(options.from, options.logDir);
-            DataTree tree = load(archive, output);
-            live.connect(output);
-            Kinship kinship = Kinship.of(archive, tree, live);
-            if (kinship == Kinship.FOREIGN && !options.allowsForeign) {
-                throw new RestoreException(
-                        archive + " is from another ensemble or history than " + live + ": they have no top-level znode"
-                                + " in common. Check --from and --servers. To restore it nevertheless, add --allow-foreign.");
+            RestorePoint point = resolve(archive, output);
+            Moment until = options.undoneUntil();
+            if (!options.isSubtree()) {
+                restoreEnsemble(archive, point, live, output);
+                return;
             }
-            if (kinship == Kinship.UNKNOWN) {
-                output.warn("Nothing shows that " + archive + " is from the ensemble at " + live
-                        + ". Check --from and --servers.");
-            }
-            if (options.isSubtree()) {
-                restoreSubtree(tree, live, output);
+            String path = options.sourcePath();
+            String target = options.targetPath();
+            Map<String, String> quotas = new TreeMap<>();
+            SubtreeSource source;
+            if (until == null) {
+                source =
+                        SubtreeSource.ofState(archive, loadChecked(archive, point, live, quotas, output), path, target);
             } else {
-                restoreEnsemble(archive, tree, kinship, live, output);
+                // The scan builds a tree of its own, so this one is dropped first.
+                loadChecked(archive, point, live, quotas, output);
+                SparseTree found = UndoScan.read(
+                        archive, point.zxid(), archive.resolve(until, true).zxid(), path, options.undoesDeletes());
+                source = SubtreeSource.ofUndo(archive, point.zxid(), found, path, target);
+            }
+            new SubtreeRestore(live, options, output).run(source, path.equals(target) ? quotas : Map.of());
+        }
+    }
+
+    private DataTree loadChecked(
+            Archive archive, RestorePoint point, LiveEnsemble live, Map<String, String> quotas, RestoreOutput output)
+            throws IOException, InterruptedException {
+        DataTree tree = archive.load(point.zxid());
+        checkKinship(archive, point, tree, live, output);
+        quotas.putAll(SubtreeRestore.quotasIn(tree, options.sourcePath()));
+        return tree;
+    }
+
+    private Kinship checkKinship(
+            Archive archive, RestorePoint point, DataTree tree, LiveEnsemble live, RestoreOutput output)
+            throws IOException, InterruptedException {
+        live.connect(output);
+        Kinship kinship = Kinship.of(archive, tree, live);
+        if ((kinship == Kinship.FOREIGN || kinship == Kinship.OTHER_ID) && !options.allowsForeign) {
+            throw new RestoreException(archive + " is from another ensemble or history than " + live + ": "
+                    + (kinship == Kinship.FOREIGN
+                            ? "their znodes show different pasts"
+                            : "its ensemble ID is " + archive.ensemble()
+                                    + ", and theirs is not. One of them may be a copy of the other, or"
+                                    + " may have replaced it after a recovery")
+                    + ". Check --from and --servers. To restore it nevertheless, add --allow-foreign.");
+        } else if (kinship == Kinship.UNKNOWN && !options.allowsForeign) {
+            output.warn("Nothing shows that " + archive + " is from the ensemble at " + live
+                    + ". Check --from and --servers.");
+        }
+        warnIfUncommitted(point, live.quickNetwork(), kinship == Kinship.SAME ? live.servers() : List.of(), output);
+        return kinship;
+    }
+
+    /** A server of the source's ensemble that has applied a later zxid of the same epoch has applied the restore point too. */
+    private static void warnIfUncommitted(
+            RestorePoint point, Network network, List<Address> servers, RestoreOutput output) {
+        if (!point.mayBeUncommitted()) {
+            return;
+        }
+        for (Address server : servers) {
+            try {
+                Zxid applied = LeaderLocator.zxidOf(network, server);
+                if (applied.epoch() == point.zxid().epoch() && !point.zxid().isAfter(applied)) {
+                    return;
+                }
+            } catch (IOException e) {
+                // Another server may respond.
             }
         }
+        output.warn(point.zxid()
+                + " is near the end of this server's log, and no running server confirms it. If the server stopped or lost"
+                + " its leader there, its last transactions may never have been committed.");
     }
 
-    private DataTree load(Archive archive, RestoreOutput output) throws IOException {
-        Moment moment = options.moment();
-        ZoneId zone = moment instanceof Moment.AtTime at ? at.time().getZone() : ZoneId.systemDefault();
+    private RestorePoint resolve(Archive archive, RestoreOutput output) throws IOException {
         archive.onProgress(zxid -> output.progress(() -> "Reading " + archive + " at zxid " + zxid));
-        RestorePoint point = archive.resolve(moment, options.includesMoment());
+        Moment moment = archive.interpret(options.moment());
+        ZoneId zone = moment instanceof Moment.AtTime at ? at.time().getZone() : ZoneId.systemDefault();
         if (moment instanceof Moment.AtTime at) {
-            output.line("Requested time: " + format(at.millis(), zone));
+            output.line("Requested time: " + Moment.format(at.millis(), zone));
         }
-        output.line("Restore point: zxid " + point.zxid() + ", from " + format(point.timeMillis(), zone));
+        RestorePoint point = archive.resolve(moment, options.includesMoment());
+        output.line("Restore point: zxid " + point.zxid() + ", from " + Moment.format(point.timeMillis(), zone));
         point.warnings().forEach(output::warn);
-        return archive.load(point.zxid());
-    }
-
-    private static String format(long millis, ZoneId zone) {
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                        Instant.ofEpochMilli(millis).atZone(zone)) + " (time zone "
-                + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone) + ")";
+        return point;
     }
 
     private static long highestEpoch(Archive archive, DataTree tree) throws IOException {
@@ -170,7 +254,7 @@ public final class RestoreCommand implements Callable<Integer> {
         long lastMillis = archive.ranges().get(archive.ranges().size() - 1).lastMillis();
         FreshEpoch fresh = given != null
                 ? new FreshEpoch(given, null)
-                : FreshEpoch.after(highestUsed, Instant.ofEpochMilli(lastMillis), Instant.now());
+                : FreshEpoch.after(highestUsed, Instant.ofEpochMilli(lastMillis), MAX_BACKUP_AGE, Instant.now());
         if (fresh.epoch() <= highestUsed || fresh.epoch() > FreshEpoch.HIGHEST) {
             throw new RestoreException("Cannot use epoch " + fresh.epoch() + ": it must be between " + (highestUsed + 1)
                     + " and " + FreshEpoch.HIGHEST + ". Check the clock, or give another with --epoch.");
@@ -184,35 +268,21 @@ public final class RestoreCommand implements Callable<Integer> {
         return fresh.epoch();
     }
 
-    private void restoreSubtree(DataTree tree, LiveEnsemble live, RestoreOutput output)
+    private void restoreEnsemble(Archive archive, RestorePoint point, LiveEnsemble live, RestoreOutput output)
             throws IOException, InterruptedException {
-        String path = options.sourcePath();
-        Znode root = tree.find(path);
-        if (root == null) {
-            throw new RestoreException(path + " did not exist at zxid " + tree.lastApplied()
-                    + ". To find when it existed, run: matriarch history " + RestoreOutput.quoted(path) + " --from "
-                    + RestoreOutput.quoted(options.from));
-        } else if (root.ephemeralOwner() != 0) {
-            throw new RestoreException(path + " was an ephemeral znode. Only its owner can create it again.");
+        DataTree tree = archive.load(point.zxid());
+        if (options.ignoresRateLimit) {
+            live.awaitEndOfLeaseWait(output);
         }
-        SubtreeRestore restore = new SubtreeRestore(
-                tree, live, new SubtreePlanner.Policy(options.overwrites, options.deletesExtra, true), output);
-        if (options.isConfirmed) {
-            restore.run(root, options.targetPath(), options.saveDir);
-        } else {
-            restore.preview(root, options.targetPath());
-        }
-    }
-
-    private void restoreEnsemble(
-            Archive archive, DataTree tree, Kinship kinship, LiveEnsemble live, RestoreOutput output)
-            throws IOException, InterruptedException {
+        Kinship kinship = checkKinship(archive, point, tree, live, output);
         LeaderLocator.Found leader = new LeaderLocator(live).find(options.adminUrls);
         long highest = highestEpoch(archive, tree);
         // An ensemble that has itself used the source's epochs knows best which epoch is next.
         boolean isSuccessor = kinship == Kinship.SAME && leader.zxid().epoch() >= highest && options.epoch == null;
         long epoch = isSuccessor ? highest : newEpoch(archive, highest, output);
         RestoredTree.expireSessions(tree);
+        output.line(
+                "Without --path, this REPLACES THE WHOLE DATABASE: every write of every application after the restore point is lost.");
         output.line(
                 "Replace the database at zxid " + leader.zxid() + " with one of " + tree.nodeCount()
                         + " znodes, through " + leader.admin()
@@ -224,13 +294,9 @@ public final class RestoreCommand implements Callable<Integer> {
             new LeaseWaitControl(live, leader.admin(), output).printForecast();
         }
         if (options.isConfirmed) {
-            String endCommand = LeaseWaitControl.endCommand(live, options.adminUrls);
-            new EnsembleRestore(live, leader.admin(), !options.skipsWait, endCommand, output)
-                    .run(tree, epoch, options.saveDir);
+            new EnsembleRestore(live, leader.admin(), options, output).run(tree, epoch);
         } else {
-            new SubtreePlanner(tree, live, new SubtreePlanner.Policy(true, true, false), null)
-                    .plan(Objects.requireNonNull(tree.find(ZnodePaths.ROOT)), ZnodePaths.ROOT, output)
-                    .printChanges(output);
+            SubtreeRestore.previewDatabase(tree, live, output);
         }
     }
 }

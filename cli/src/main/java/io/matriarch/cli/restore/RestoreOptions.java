@@ -1,23 +1,31 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.cli.archive.Moment;
+import io.matriarch.cli.archive.MomentParser;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.cli.subtree.PlanPolicy;
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.cli.terminal.ShellWords;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code matriarch restore}, and the rules for combining them. */
 final class RestoreOptions {
@@ -41,15 +49,15 @@ final class RestoreOptions {
     @Option(
             names = "--at",
             paramLabel = "WHEN",
-            converter = Moment.Parser.class,
+            converter = MomentParser.class,
             description =
-                    "The last zxid or time to include: 0x300000a2f, 2026-03-01T14:05:00Z, '2026-03-01 14:05' (local time), '10m ago' or latest.")
+                    "The last zxid or time to include, such as 0x300000a2f, 13:05, '1h30m ago', 2026-03-01T14:05:00Z or latest.")
     private @Nullable Moment at;
 
     @Option(
             names = "--before",
             paramLabel = "WHEN",
-            converter = Moment.Parser.class,
+            converter = MomentParser.class,
             description = "Instead of --at: the first zxid or time to exclude.")
     private @Nullable Moment before;
 
@@ -79,6 +87,30 @@ final class RestoreOptions {
     boolean deletesExtra;
 
     @Option(
+            names = "--deleted-until",
+            paramLabel = "ZXID",
+            converter = MomentParser.class,
+            description =
+                    "Restore only what the session of --before deleted until ZXID, each znode as it was when it was deleted.")
+    private @Nullable Moment deletedUntil;
+
+    @Option(
+            names = "--overwritten-until",
+            paramLabel = "ZXID",
+            converter = MomentParser.class,
+            description = "With --overwrite, restore only what the session of --before overwrote until ZXID.")
+    private @Nullable Moment overwrittenUntil;
+
+    @Option(
+            names = "--counters",
+            paramLabel = "auto|all|none",
+            converter = CountersConverter.class,
+            description =
+                    "The sequence counters to advance. auto, the default, skips one that is more than a million behind, unless"
+                            + " its znode has sequential children.")
+    PlanPolicy.Counters counters = PlanPolicy.Counters.AUTO;
+
+    @Option(
             names = "--data-dir",
             paramLabel = "NEW",
             description = "Write the whole database to this new data directory.")
@@ -103,7 +135,12 @@ final class RestoreOptions {
             names = "--save-dir",
             paramLabel = "DIR",
             description = "Where to save what the restore replaces (default: the current directory).")
-    Path saveDir = Path.of("");
+    private List<Path> saveDirs = List.of();
+
+    @Option(
+            names = "--ignore-rate-limit",
+            description = "Restore the whole database although another restore was only minutes ago.")
+    boolean ignoresRateLimit;
 
     @Option(names = "--allow-foreign", description = "Accept a source from another ensemble.")
     boolean allowsForeign;
@@ -133,6 +170,17 @@ final class RestoreOptions {
 
     @Option(names = "--yes", description = "Make the changes.")
     boolean isConfirmed;
+
+    /** Accepts the lowercase names. */
+    static final class CountersConverter implements ITypeConverter<PlanPolicy.Counters> {
+        @Override
+        public PlanPolicy.Counters convert(String text) {
+            if (!text.matches("auto|all|none")) {
+                throw new TypeConversionException("'" + text + "' is invalid: expected auto, all or none");
+            }
+            return PlanPolicy.Counters.valueOf(text.toUpperCase(Locale.ROOT));
+        }
+    }
 
     /** Throws ParameterException if the options do not fit together. */
     void validate() {
@@ -172,7 +220,23 @@ final class RestoreOptions {
                     path != null || connectString().getChrootPath() == null,
                     "--servers has a chroot, but without --path the whole database is restored; add --path /");
         }
+        validateSubtree();
+    }
+
+    private void validateSubtree() {
+        ParseResult given = spec.commandLine().getParseResult();
+        for (String option : List.of("--deleted-until", "--overwritten-until", "--counters")) {
+            require(path != null || !given.hasMatchedOption(option), option + " needs --path");
+        }
+        require(undoneUntil() == null || before != null, "--deleted-until and --overwritten-until need --before");
+        require(deletedUntil == null || overwrittenUntil == null, "give either --deleted-until or --overwritten-until");
+        require(overwrittenUntil == null || overwrites, "--overwritten-until needs --overwrite");
+        require(
+                !ignoresRateLimit || (path == null && dataDir == null),
+                "--ignore-rate-limit applies only to --servers without --path");
         if (path != null) {
+            path = ZnodePaths.withoutTrailingSlash(path);
+            to = to == null ? null : ZnodePaths.withoutTrailingSlash(to);
             requirePath("--path", path);
             requirePath("--to", Objects.requireNonNullElse(to, path));
         }
@@ -202,6 +266,37 @@ final class RestoreOptions {
 
     boolean includesMoment() {
         return at != null;
+    }
+
+    /** The end of the deletion or overwrite to undo; null to restore a state. --delete-extra needs a whole state. */
+    @Nullable
+    Moment undoneUntil() {
+        return deletesExtra ? null : deletedUntil != null ? deletedUntil : overwrittenUntil;
+    }
+
+    boolean undoesDeletes() {
+        return deletedUntil != null;
+    }
+
+    PlanPolicy.Extras extras() {
+        return deletesExtra
+                ? PlanPolicy.Extras.DELETE
+                : undoneUntil() != null ? PlanPolicy.Extras.IGNORE : PlanPolicy.Extras.KEEP;
+    }
+
+    /** The last value counts, so that an operator can append one to a printed command. */
+    Path saveDir() {
+        return saveDirs.isEmpty() ? Path.of("") : saveDirs.get(saveDirs.size() - 1);
+    }
+
+    /** Returns the start of a command line that reaches the same servers with the same credentials. */
+    String command(String name, LiveEnsemble live, Object... arguments) {
+        List<Object> words = new ArrayList<>(List.of("matriarch", name));
+        words.addAll(List.of(arguments));
+        words.addAll(List.of("--servers", live));
+        words.addAll(connection.client().arguments());
+        adminUrls.forEach(url -> words.addAll(List.of("--admin", url)));
+        return ShellWords.line(words);
     }
 
     boolean isSubtree() {

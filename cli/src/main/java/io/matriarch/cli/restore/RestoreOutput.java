@@ -1,8 +1,11 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Progress;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -17,9 +20,11 @@ final class RestoreOutput {
 
     private final PrintWriter out;
     private final Progress progress;
+    private final InterruptNotice notice;
     private final boolean listsAll;
 
-    RestoreOutput(PrintWriter out, Progress progress, boolean listsAll) {
+    RestoreOutput(PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll) {
+        this.notice = notice;
         this.out = out;
         this.progress = progress;
         this.listsAll = listsAll;
@@ -37,6 +42,15 @@ final class RestoreOutput {
 
     void progress(Supplier<String> text) {
         progress.show(text);
+    }
+
+    Progress progress() {
+        return progress;
+    }
+
+    /** Sets what an interrupted command says about its changes, and about how to continue. */
+    void enter(String state) throws InterruptedException {
+        notice.enter(state);
     }
 
     void endProgress() {
@@ -59,20 +73,14 @@ final class RestoreOutput {
 
     /** Returns a file name that does not exist in {@code directory} yet, for the copy of what a restore replaces. */
     static Path unusedName(Path directory, String suffix) {
-        String stem = "before-restore-"
+        String stem = Archive.SAVED_PREFIX
                 + DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
                         .withZone(ZoneOffset.UTC)
                         .format(Instant.now());
         Path path = directory.resolve(stem + suffix);
-        for (int number = 2; Files.exists(path); number++) {
+        for (int number = 2; Files.exists(path, LinkOption.NOFOLLOW_LINKS); number++) {
             path = directory.resolve(stem + "-" + number + suffix);
         }
         return path.toAbsolutePath().normalize();
-    }
-
-    /** Quotes {@code word} for a POSIX shell if necessary. */
-    static String quoted(Object word) {
-        String text = word.toString();
-        return text.matches("[\\w/.,:@=+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

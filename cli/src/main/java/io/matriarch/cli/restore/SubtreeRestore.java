@@ -1,121 +1,176 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.cli.subtree.SubtreeWriter;
+import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.cli.contact.Credentials;
+import io.matriarch.cli.subtree.InterimAcls;
+import io.matriarch.cli.subtree.PlanExecutor;
+import io.matriarch.cli.subtree.PlanPolicy;
+import io.matriarch.cli.subtree.Problem;
+import io.matriarch.cli.subtree.SubtreePlan;
+import io.matriarch.cli.subtree.SubtreePlanner;
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.cli.terminal.ShellWords;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /** Restores one subtree into a running Matriarch or ZooKeeper ensemble through client requests. */
 final class SubtreeRestore {
     private static final String QUOTAS = "/zookeeper/quota";
     private static final String LIMITS = "zookeeper_limits";
+    private static final String INCOMPLETE = "The restore is incomplete: run the same command again to finish it.";
 
-    private final DataTree source;
     private final LiveEnsemble live;
-    private final SubtreePlanner.Policy policy;
+    private final RestoreOptions options;
     private final RestoreOutput output;
+    private final InterimAcls acls;
+    private final String target;
 
-    SubtreeRestore(DataTree source, LiveEnsemble live, SubtreePlanner.Policy policy, RestoreOutput output) {
-        this.source = source;
+    SubtreeRestore(LiveEnsemble live, RestoreOptions options, RestoreOutput output) {
         this.live = live;
-        this.policy = policy;
+        this.options = options;
         this.output = output;
+        this.acls = aclsOf(live.network().access());
+        this.target = options.targetPath();
     }
 
-    /** Prints what a restore of {@code root} at {@code target} would change. */
-    void preview(Znode root, String target) throws IOException, InterruptedException {
-        SubtreePlan plan = new SubtreePlanner(source, live, policy, null).plan(root, target, output);
-        print(plan, root, target);
-        output.list("Cannot be restored", plan.problems);
+    /** An anonymous caller gets no entry, because its address may be that of other clients too. */
+    private static InterimAcls aclsOf(ClientAccess access) {
+        Set<Id> identities = new HashSet<>();
+        for (Credentials credentials : access.credentials()) {
+            try {
+                if (credentials.scheme().equals("digest")) {
+                    identities.add(new Id(
+                            "digest",
+                            DigestAuthenticationProvider.generateDigest(
+                                    credentials.secret().asUtf8())));
+                }
+            } catch (NoSuchAlgorithmException e) {
+                // An unknown identity only costs an interim ACL.
+            }
+        }
+        return new InterimAcls(identities, () -> !access.isAnonymous() || access.isSecure() ? Ids.AUTH_IDS : null);
     }
 
     /**
-     * Restores {@code root} at {@code target}.
+     * Prints the plan, and executes it if the options confirm it.
      *
-     * @param saveDir the directory for the copy of the znodes that are overwritten or deleted
+     * @param quotas the limits that the source has at or below the target, by the path of their znode
      * @throws RestoreException if the restore is incomplete
      */
-    void run(Znode root, String target, Path saveDir) throws IOException, InterruptedException {
-        boolean mayOverwrite = policy.overwrites() || policy.deletesExtra();
-        Path file = RestoreOutput.unusedName(saveDir, ".json");
+    void run(SubtreeSource source, Map<String, String> quotas) throws IOException, InterruptedException {
+        String parent = ZnodePaths.parent(source.at());
+        if (live.tree().read(parent, false) == null) {
+            throw new RestoreException("The parent " + parent + " of the target does not exist. Create it first.");
+        }
         SubtreePlan plan;
-        try (SubtreeWriter copy = mayOverwrite ? openCopy(file, target) : null) {
-            plan = new SubtreePlanner(source, live, policy, copy).plan(root, target, output);
-            print(plan, root, target);
-            if (copy != null && plan.overwrites()) {
-                copy.commit();
+        PlanPolicy policy;
+        try (SavedCopy copy = new SavedCopy(options.saveDir(), target)) {
+            policy = new PlanPolicy(
+                    options.overwrites,
+                    options.extras(),
+                    options.counters,
+                    source.later(),
+                    true,
+                    options.isConfirmed ? copy : znode -> {});
+            plan = new SubtreePlanner(live.tree(), policy, acls, output.progress()).plan(source.root(), source.at());
+            print(plan, source, quotas);
+            Path file = copy.commit();
+            if (file != null) {
                 output.line("Saved the znodes that are overwritten or deleted. To bring them back:");
-                output.line("  matriarch shell --servers " + RestoreOutput.quoted(live) + " import -o "
-                        + RestoreOutput.quoted(file));
+                output.line("  " + options.command("shell", live) + " import -o " + ShellWords.quoted(file));
             }
         }
-        List<String> problems = new ArrayList<>(plan.problems);
-        try {
-            problems.addAll(new PlanExecutor(live, plan, output).run());
-        } catch (IOException e) {
-            throw new RestoreException(e.getMessage() + " The restore is incomplete: run it again to finish it.", e);
+        if (options.isConfirmed) {
+            execute(plan, new PlanExecutor(live.tree(), plan, policy, acls, output.progress()));
+        } else {
+            output.list("Cannot be restored", plan.problems);
         }
+    }
+
+    private void execute(SubtreePlan plan, PlanExecutor executor) throws IOException, InterruptedException {
+        output.enter("Some znodes in " + target + " may be restored. " + INCOMPLETE
+                + (plan.finalAcls.isEmpty() ? "" : " Until then, some do not have their final ACL."));
+        List<Problem> problems = new ArrayList<>(plan.problems);
+        try {
+            problems.addAll(executor.run());
+        } catch (IOException e) {
+            throw new RestoreException(e.getMessage() + " " + INCOMPLETE, e);
+        }
+        problems.addAll(executor.counterProblems());
         if (!problems.isEmpty()) {
             output.list("Not restored", problems);
             throw new RestoreException(
                     "The restore of " + target + " is incomplete. Fix the causes listed above, and run it again.");
         }
+        output.enter("The restore is complete.");
         output.line(
                 plan.writes() == 0
                         ? "Nothing was changed in " + target + "."
-                        : "Restored " + target + ": " + plan.creates.size() + " created, " + plan.dataChanges.size()
-                                + " data and " + plan.aclChanges.size() + " ACLs overwritten, " + plan.deletes.size()
-                                + " deleted.");
+                        : "Restored " + target + ": " + (plan.creates.size() + plan.appends.size()) + " created, "
+                                + plan.dataChanges.size() + " data and " + plan.aclChanges.size()
+                                + " ACLs overwritten, " + plan.deletes.size() + " deleted.");
     }
 
-    private static SubtreeWriter openCopy(Path file, String target) throws RestoreException {
-        try {
-            Files.createDirectories(file.getParent());
-            return SubtreeWriter.create(file, target);
-        } catch (IOException e) {
-            throw new RestoreException(
-                    "Cannot write " + file + " (" + e + "). Choose a writable directory with --save-dir.", e);
-        }
-    }
-
-    private void print(SubtreePlan plan, Znode root, String target) throws IOException, InterruptedException {
-        plan.printChanges(output);
+    private void print(SubtreePlan plan, SubtreeSource source, Map<String, String> quotas)
+            throws IOException, InterruptedException {
+        PlanText.printChanges(plan, output);
         if (plan.writes() > 0) {
             output.line("Restored znodes get new zxids, times and versions, and their TTLs start again.");
         }
-        plan.printCounters(output);
-        if (target.equals(root.path())) {
-            output.list(
-                    "Warning: quotas are not restored. Set the missing ones with the shell's setquota",
-                    missingQuotas(target));
+        PlanText.printWarnings(plan, output);
+        output.list(
+                "Warning: these writes were made during the deletion, and are not restored. The command that 'matriarch history'"
+                        + " prints includes them",
+                source.missed());
+        List<String> missing = new ArrayList<>();
+        for (Map.Entry<String, String> quota : quotas.entrySet()) {
+            if (live.tree().read(quota.getKey(), false) == null) {
+                missing.add(ZnodePaths.parent(quota.getKey()).substring(QUOTAS.length()) + ": " + quota.getValue());
+            }
         }
+        output.list("Warning: quotas are not restored. Set the missing ones with the shell's setquota", missing);
     }
 
-    private List<String> missingQuotas(String target) throws IOException, InterruptedException {
-        List<String> missing = new ArrayList<>();
-        Deque<String> paths = new ArrayDeque<>(List.of(ZnodePaths.below(QUOTAS, target)));
+    /** Returns the limits of the quotas at or below {@code root}, by the path of their znode. */
+    static Map<String, String> quotasIn(DataTree tree, String root) {
+        Map<String, String> quotas = new TreeMap<>();
+        Deque<String> paths = new ArrayDeque<>(List.of(ZnodePaths.below(QUOTAS, root)));
         while (!paths.isEmpty()) {
             String path = paths.removeFirst();
-            Znode znode = source.find(path);
-            if (znode == null) {
-                continue;
-            }
-            znode.childNames().forEach(name -> paths.add(ZnodePaths.child(path, name)));
-            Bytes limits = znode.data();
-            if (path.endsWith("/" + LIMITS)
-                    && limits != null
-                    && live.read(List.of(path)).isEmpty()) {
-                missing.add(ZnodePaths.parent(path).substring(QUOTAS.length()) + ": "
-                        + limits.asUtf8().replaceAll("\\p{Cntrl}", "?"));
+            Znode znode = tree.find(path);
+            if (znode != null) {
+                znode.childNames().forEach(name -> paths.add(ZnodePaths.child(path, name)));
+                Bytes limits = znode.data();
+                if (znode.name().equals(LIMITS) && limits != null) {
+                    quotas.put(path, limits.asUtf8().replaceAll("\\p{Cntrl}", "?"));
+                }
             }
         }
-        return missing;
+        return quotas;
+    }
+
+    /** Prints how a restore of the whole database would change the znodes. */
+    static void previewDatabase(DataTree tree, LiveEnsemble live, RestoreOutput output)
+            throws IOException, InterruptedException {
+        PlanPolicy policy = new PlanPolicy(true, PlanPolicy.Extras.DELETE, PlanPolicy.Counters.NONE, null, false, null);
+        PlanText.printChanges(
+                new SubtreePlanner(live.tree(), policy, aclsOf(live.network().access()), output.progress())
+                        .plan(TreeZnode.leadingTo(tree, ZnodePaths.ROOT, Map.of()), ZnodePaths.ROOT),
+                output);
     }
 }

@@ -1,7 +1,9 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.shell.Importer.State;
 import io.matriarch.cli.subtree.InvalidSubtreeException;
+import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.cli.subtree.SubtreePlan;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -44,55 +47,53 @@ final class Import implements Verb {
         } else if (target != null) {
             PathUtils.validatePath(target);
         }
-        try {
+        Progress progress = shell.screen().progress();
+        try (DataSpool spool = new DataSpool()) {
+            ZooKeeper client = shell.session().standardClient();
             ImportFile source = new ImportFile(
-                    file,
-                    target,
-                    acl == null ? null : AclText.parse(acl),
-                    shell.session().standardClient().getClientConfig());
+                    file, target, acl == null ? null : AclText.parse(acl), client.getClientConfig(), spool);
             Importer importer = new Importer(
-                    shell.session().standardClient(),
+                    client,
                     source,
                     overwrites
                             ? Importer.OnDifference.OVERWRITE
-                            : keeps ? Importer.OnDifference.KEEP : Importer.OnDifference.FAIL);
-            Map<State, Long> plan = importer.plan();
-            if (!isDryRun) {
-                apply(importer);
-            }
+                            : keeps ? Importer.OnDifference.KEEP : Importer.OnDifference.FAIL,
+                    progress);
+            SubtreePlan plan = importer.plan();
+            String remark = isDryRun ? "" : apply(importer, plan);
+            progress.clear();
             print(shell.screen(), source.target(), plan);
+            remark.lines().map(shell.screen()::safe).forEach(shell.screen()::remark);
+        } catch (SubtreeException e) {
+            throw ShellException.failed(e.code().name(), String.valueOf(e.getMessage()));
         } catch (InvalidSubtreeException e) {
             throw ShellException.failed("INVALID_FILE", shell.screen().safe(String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw ShellException.failed("FILE", "Cannot read " + file + ": " + TextFileDecoder.describeReadError(e));
+        } finally {
+            progress.clear();
         }
     }
 
-    private static void apply(Importer importer) throws ShellException, IOException {
-        ShellException failure;
+    private static String apply(Importer importer, SubtreePlan plan) throws ShellException, IOException {
+        String state = "The import is incomplete; run it again to finish."
+                + (plan.finalAcls.isEmpty() ? "" : " Until then, some znodes do not have their final ACL.");
         try {
-            importer.apply();
-            return;
-        } catch (KeeperException e) {
-            failure = ErrorMessages.ofCommand("import", e, "");
-        } catch (ShellException e) {
-            failure = e;
+            return importer.apply(plan);
+        } catch (SubtreeException e) {
+            throw ShellException.failed(e.code().name(), e.getMessage() + "\n" + state);
         } catch (InterruptedException e) {
-            failure = ShellException.failed("INTERRUPTED", "interrupted");
+            throw ShellException.failed("INTERRUPTED", "interrupted\n" + state);
         }
-        throw ShellException.failed(
-                failure.kind(),
-                failure.text() + "\nThe import is incomplete; run it again to finish."
-                        + (importer.hasPendingAcls() ? " Until then, some znodes do not have their final ACL." : ""));
     }
 
-    private void print(Screen screen, String path, Map<State, Long> plan) {
+    private void print(Screen screen, String path, SubtreePlan plan) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        counts.put("created", plan.getOrDefault(State.MISSING, 0L));
-        counts.put("unchanged", plan.getOrDefault(State.SAME, 0L) + plan.getOrDefault(State.UNFINISHED, 0L));
-        counts.put("overwritten", overwrites ? plan.getOrDefault(State.DIFFERENT, 0L) : 0);
-        counts.put("kept", keeps ? plan.getOrDefault(State.DIFFERENT, 0L) : 0);
-        counts.put("unreadable", plan.getOrDefault(State.UNREADABLE, 0L));
+        counts.put("created", (long) plan.creates.size());
+        counts.put("unchanged", plan.unchanged);
+        counts.put("overwritten", plan.overwritten);
+        counts.put("kept", (long) plan.keptChanged.size());
+        counts.put("unreadable", (long) plan.unreadable.size());
         StringBuilder text = new StringBuilder(isDryRun ? "Would import " : "Imported ").append(screen.safe(path));
         counts.forEach((what, count) -> text.append(
                 what.equals("created") ? ": " + count + " created" : count == 0 ? "" : ", " + count + " " + what));
@@ -101,7 +102,7 @@ final class Import implements Verb {
         fields.put("dryRun", isDryRun);
         fields.putAll(counts);
         screen.printResult(text.toString(), fields);
-        if (plan.containsKey(State.UNREADABLE)) {
+        if (!plan.unreadable.isEmpty()) {
             screen.remark(
                     "Unreadable znodes already exist, and their ACL prevents a comparison with the file. Import leaves them alone.");
         }

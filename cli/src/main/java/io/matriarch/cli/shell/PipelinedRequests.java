@@ -63,11 +63,11 @@ final class PipelinedRequests {
 
     /** Work that is safe to repeat. */
     interface Batch<T> {
-        T run(boolean isRetry) throws ShellException, KeeperException, InterruptedException;
+        T run(boolean isRetry) throws KeeperException, InterruptedException;
     }
 
     /** Runs {@code batch}, and runs it again after each lost connection for up to one session timeout. */
-    <T> T retrying(Batch<T> batch) throws ShellException, KeeperException, InterruptedException {
+    <T> T retrying(Batch<T> batch) throws KeeperException, InterruptedException {
         Long firstLossNanos = null;
         while (true) {
             try {
@@ -113,28 +113,15 @@ final class PipelinedRequests {
         return read;
     }
 
-    Pending<Void> create(SavedZnode znode, List<ACL> acl) {
+    Pending<Void> create(SavedZnode znode) {
         Pending<Void> write = new Pending<>(znode.path());
         if (znode.mode().isTTL()) {
             AsyncCallback.Create2Callback done = (code, at, context, name, stat) -> write.complete(code, null);
-            client.create(znode.path(), znode.data(), acl, znode.mode(), done, null, znode.ttlMillis());
+            client.create(znode.path(), znode.data(), znode.acl(), znode.mode(), done, null, znode.ttlMillis());
         } else {
             AsyncCallback.StringCallback done = (code, at, context, name) -> write.complete(code, null);
-            client.create(znode.path(), znode.data(), acl, znode.mode(), done, null);
+            client.create(znode.path(), znode.data(), znode.acl(), znode.mode(), done, null);
         }
-        return write;
-    }
-
-    Pending<Void> setData(SavedZnode znode, int version) {
-        Pending<Void> write = new Pending<>(znode.path());
-        client.setData(
-                znode.path(), znode.data(), version, (code, at, context, stat) -> write.complete(code, null), null);
-        return write;
-    }
-
-    Pending<Void> setAcl(String path, List<ACL> acl) {
-        Pending<Void> write = new Pending<>(path);
-        client.setACL(path, acl, -1, (code, at, context, stat) -> write.complete(code, null), null);
         return write;
     }
 }

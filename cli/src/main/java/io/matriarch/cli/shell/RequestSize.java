@@ -16,7 +16,7 @@ final class RequestSize {
 
     /** Rejects a request that exceeds this shell's {@code jute.maxbuffer}. */
     static void check(ZKClientConfig config, String path, Record request) throws ShellException {
-        int limit = config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+        int limit = limitOf(config);
         int length = HEADER_BYTES + lengthOf(request);
         if (length > limit) {
             throw ShellException.failed(
@@ -25,6 +25,10 @@ final class RequestSize {
                             + "; write less, or raise -Djute.maxbuffer on every server and client"
                             + " (for this shell, in JVMFLAGS)");
         }
+    }
+
+    static int limitOf(ZKClientConfig config) {
+        return config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
     }
 
     private static int lengthOf(Record request) {

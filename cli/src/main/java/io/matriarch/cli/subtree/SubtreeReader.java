@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.CharConversionException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.common.PathUtils;
@@ -34,6 +36,30 @@ public final class SubtreeReader implements Closeable {
 
     private static final String EXPECTED = "expected a file from the export command, which starts with {\"format\":\""
             + SubtreeWriter.FORMAT + "\",\"version\":1,\"root\":PATH,\"znodes\":[";
+
+    private static final String DUPLICATE = "Duplicate field";
+
+    /** Parts of the parser's messages, each with the cause and the fix. */
+    private static final List<Map.Entry<String, String>> CAUSES = List.of(
+            Map.entry("Invalid UTF", "the text is not UTF-8; convert the file, and use \"base64\" for binary data"),
+            Map.entry("comment", "JSON has no comments; remove it"),
+            Map.entry(
+                    "Illegal unquoted character",
+                    "a string has a line break or a control character; write it as an escape such as \\n"),
+            Map.entry("escape", "a backslash starts no valid escape; write a backslash as \\\\"),
+            Map.entry("expecting comma", "a comma is missing, or a string has an unescaped quote"),
+            Map.entry("expecting a colon", "a colon is missing after the field name"),
+            Map.entry(
+                    "to start field name",
+                    "expected a field name in double quotes; remove a comma after the last field"),
+            Map.entry(
+                    "expected a valid value",
+                    "expected a value; use double quotes, and remove a comma after the last element"),
+            Map.entry("expected a value", "expected a value; remove a comma after the last element"),
+            Map.entry("Unrecognized token", "text must be in double quotes"),
+            Map.entry("close marker", "a closing bracket does not match the opening one"),
+            Map.entry("umeric value", "invalid number"),
+            Map.entry("exceeds the maximum", "a name or number is too long, or the nesting is too deep"));
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -70,6 +96,9 @@ public final class SubtreeReader implements Closeable {
                 throw reader.malformed(e);
             }
             return reader;
+        } catch (CharConversionException e) {
+            in.close();
+            throw new InvalidSubtreeException(file, 1, "not a text file: " + EXPECTED);
         } catch (IOException e) {
             in.close();
             throw e;
@@ -257,7 +286,7 @@ public final class SubtreeReader implements Closeable {
         try {
             return Base64.getDecoder().decode(string("base64"));
         } catch (IllegalArgumentException e) {
-            throw invalid("invalid \"base64\": " + e.getMessage());
+            throw invalid("invalid \"base64\": expected only letters, digits, + and /, with = as padding");
         }
     }
 
@@ -305,12 +334,20 @@ public final class SubtreeReader implements Closeable {
         return json.getBooleanValue();
     }
 
+    /** The parser has no error codes, and its messages name its own classes and options. */
     private InvalidSubtreeException malformed(JsonProcessingException e) {
         String problem = e.getOriginalMessage();
-        return invalid(
-                e instanceof JsonEOFException || problem.startsWith("Unexpected end-of-input")
-                        ? "the file is truncated. Copy or export it again."
-                        : "invalid JSON: " + problem);
+        if (e instanceof JsonEOFException || problem.startsWith("Unexpected end-of-input")) {
+            return invalid("the file is truncated. Copy or export it again.");
+        } else if (problem.startsWith(DUPLICATE)) {
+            return invalid("the field" + problem.substring(DUPLICATE.length()) + " appears twice; remove one");
+        }
+        return invalid("invalid JSON near column " + json.currentLocation().getColumnNr() + ": "
+                + CAUSES.stream()
+                        .filter(cause -> problem.contains(cause.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse("unexpected text; check the quotes, commas and brackets"));
     }
 
     private InvalidSubtreeException invalid(String problem) {

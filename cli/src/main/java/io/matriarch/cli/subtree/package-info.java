@@ -1,6 +1,8 @@
 /**
- * The JSON file format for a subtree, which the shell's {@code export} and {@code import} commands and {@code matriarch restore} share. The
- * reader and the writer hold one znode at a time. docs/shell.md describes the format.
+ * Saves and writes subtrees for {@code matriarch restore} and the shell's {@code export} and {@code import} commands.
+ *
+ * <p>{@code SubtreeReader} and {@code SubtreeWriter} handle the JSON file of docs/shell.md, one znode at a time. {@code SubtreePlanner}
+ * compares any source with a running ensemble, and {@code PlanExecutor} writes the difference through client requests.
  *
  * <p>May use: the ZooKeeper client, Jackson.
  */

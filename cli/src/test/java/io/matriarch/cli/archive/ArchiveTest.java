@@ -50,10 +50,8 @@ class ArchiveTest {
         assertThat(resolve(new Moment.AtZxid(second), false).zxid()).isEqualTo(first);
         assertThat(resolve(new Moment.AtZxid(Zxid.of(3, 0)), true).zxid()).isEqualTo(first);
         assertThat(resolve(second(20), true).warnings()).isEmpty();
-        assertThat(resolve(new Moment.Latest(), true).warnings())
-                .singleElement()
-                .asString()
-                .contains("committed");
+        assertThat(resolve(second(20), true).mayBeUncommitted()).isFalse();
+        assertThat(resolve(new Moment.Latest(), true).mayBeUncommitted()).isTrue();
         assertThatThrownBy(() -> resolve(new Moment.AtZxid(Zxid.of(1, 7)), true))
                 .hasMessageContainingAll("0x100000007", first.toString(), second.toString());
         assertThatThrownBy(() -> resolve(new Moment.AtZxid(Zxid.of(1, 2)), false))

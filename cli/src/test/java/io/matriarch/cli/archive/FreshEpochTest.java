@@ -2,6 +2,7 @@ package io.matriarch.cli.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class FreshEpochTest {
             """)
     void theEpochFollowsTheClockAndNeverFalls(
             long used, Instant lastWritten, Instant now, long epoch, boolean isDoubtful) {
-        FreshEpoch fresh = FreshEpoch.after(used, lastWritten, now);
+        FreshEpoch fresh = FreshEpoch.after(used, lastWritten, Duration.ofDays(365), now);
 
         assertThat(fresh.epoch()).isEqualTo(epoch);
         if (isDoubtful) {

@@ -31,10 +31,13 @@ class DeletionFinderTest {
             only ephemeral znodes            | /a   | 1~/a/e 1~/a/f                        | ''
             a quota                          | /    | 1-/zookeeper/quota/a                 | ''
             elsewhere                        | /a/x | 1-/a/y 1-/b                          | ''
-            the largest and the latest two   | /    | 1-/a/x 1-/a 2-/b 3-/c 4-/d           | /a@1*2 /c@4*1 /d@5*1
+            the largest and the latest four  | /    | 1-/a/x 1-/a 2-/b 3-/c 4-/d 5-/e 6-/f | /a@1*2 /c@4*1 /d@5*1 /e@6*1 /f@7*1
+            a consumer and a deleteall       | /q   | 1-/q/0000000001 2-/q                 | /q@2*1
+            only a consumer                  | /q   | 1-/q/0000000001 1-/q/0000000002      | /q@1*2
             """)
     void findsTheSubtreeAndItsFirstDelete(String name, String root, String steps, String expected) {
-        DeletionFinder finder = new DeletionFinder(root);
+        Incidents incidents = new Incidents();
+        DeletionFinder finder = new DeletionFinder(root, incidents::add);
         long zxid = 0;
         long millis = 0;
         for (String step : steps.split(" ")) {
@@ -44,11 +47,16 @@ class DeletionFinderTest {
                 TxnHeader header = new TxnHeader(step.charAt(0), 1, new Zxid(zxid), millis, OpCode.DELETE);
                 Operation operation = step.charAt(1) == '+' ? Operation.CREATE : Operation.DELETE;
                 ZnodeChange change = new ZnodeChange(header, operation, step.substring(2), null, null, null);
-                finder.take(change, ZnodeChange.isWithin(change.path(), root), step.charAt(1) == '~');
+                finder.take(
+                        change,
+                        ZnodeChange.isWithin(change.path(), root),
+                        step.charAt(1) == '~',
+                        step.matches(".*\\d{10}"));
             }
         }
 
-        assertThat(finder.found().stream()
+        finder.endAll();
+        assertThat(incidents.shown().stream()
                         .map(found -> found.path() + "@" + found.first().zxid().value() + "*" + found.znodes())
                         .collect(Collectors.joining(" ")))
                 .as(name)

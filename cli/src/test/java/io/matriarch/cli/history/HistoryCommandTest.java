@@ -258,12 +258,14 @@ class HistoryCommandTest {
         Path from = server.dataDir().resolve("version-2/former.1");
         run("/", "--from", server.dataDir());
         assertThat(err).contains("restore", "former");
+        String lastDelete = json("change", "zxid", paths.get(0), "--from", from, "--no-descendants")
+                .get(1);
         String firstDelete =
                 json("change", "zxid", paths.get(2), "--from", from).get(1);
 
         assertThat(json("deletion", "znodes restoreCommand", paths.get(1), "--from", from, "--servers", "zk:2181"))
                 .containsExactly("3 matriarch restore --from " + from + " --before " + firstDelete
-                        + " --path '/it'\\''s $x' --servers zk:2181");
+                        + " --path '/it'\\''s $x' --servers zk:2181 --deleted-until " + lastDelete);
         assertThat(json("deletion", "address", "/", "--from", from)).containsExactly("127.0.0.1");
     }
 

@@ -49,7 +49,7 @@ class HistoryScanTest {
 
         assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/c"))).contains("(empty container)", "the server");
         assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/t"))).contains("(TTL expired)");
-        assertThat(scan.deletions()).isEmpty();
+        assertThat(scan.incidents().shown()).isEmpty();
     }
 
     @Test

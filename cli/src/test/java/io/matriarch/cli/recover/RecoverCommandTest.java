@@ -3,6 +3,7 @@ package io.matriarch.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.LimitedVolume;
 import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.recover.Site.Run;
@@ -11,6 +12,9 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +29,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Recoveries of in-process servers. FormerMemberFaults in compat adds real processes and ZooKeeper servers. */
 @Timeout(180)
@@ -288,6 +293,54 @@ class RecoverCommandTest {
             for (Path path : all.toList()) {
                 Files.copy(path, to.resolve(from.relativize(path)));
             }
+        }
+    }
+
+    @Test
+    void repeatedRecoveriesKeepEveryCopy() throws Exception {
+        try (Site site = new Site(directory, 3, 0)) {
+            loseMajority(site);
+            String original = Files.readString(site.zooCfg(1));
+            for (int i = 0; i < 4; i++) {
+                assertSucceeds(site.recover(1, "--yes", "--force", "--no-wait"));
+                site.serve(1);
+                site.create(1, "/run" + i);
+                site.kill(1);
+            }
+            assertThat(Path.of(site.zooCfg(1) + ".former")).hasContent(original);
+            assertThat(site.logDir(1).resolve("version-2/former.1")).isDirectoryContaining("glob:**/log.100000001");
+
+            Files.writeString(site.zooCfg(1), original + "# grown again\n");
+            assertSucceeds(site.recover(1, "--yes", "--no-wait"));
+            assertThat(Path.of(site.zooCfg(1) + ".former.1")).hasContent(original);
+        }
+    }
+
+    @Test
+    void theOnlySurvivorWithADamagedLogIsSalvagedByThePrintedCommand() throws Exception {
+        try (Site site = new Site(directory, 3, 0)) {
+            site.serve(1, 2, 3);
+            for (String path : List.of("/kept", "/damaged", "/later")) {
+                site.create(1, path);
+            }
+            site.kill(1, 2, 3);
+            Path log = Path.of(Archive.open(site.zooCfg(1)).logs().get(0).path());
+            String content = Files.readString(log, StandardCharsets.ISO_8859_1);
+            Files.writeString(log, content.replace("/damaged", "/dAmaged"), StandardCharsets.ISO_8859_1);
+
+            Run refused = site.recover(1, "--yes");
+            assertRefused(refused, "matriarch restore ");
+            Path salvaged = directory.resolve("salvaged");
+            String arguments = refused.text()
+                    .replaceFirst("(?s).*matriarch restore (.* --yes).*", "$1")
+                    .replace("salvaged", salvaged.toString());
+            assertThat(new CommandLine(new RestoreCommand())
+                            .setOut(new PrintWriter(new StringWriter()))
+                            .execute(arguments.split(" ")))
+                    .isZero();
+            Archive archive = Archive.open(salvaged);
+            assertThat(archive.load(archive.ranges().get(0).last()).find("/").childNames())
+                    .containsExactlyInAnyOrder("kept", "zookeeper");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.archive.LimitedVolume;
+import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
@@ -24,7 +25,7 @@ class DataDirRestoreTest {
     private Path home;
 
     @Test
-    void limitedVolume_warnsOnceButRealErrorsFail() throws IOException {
+    void limitedVolume_warnsOnceButRealErrorsFail() throws IOException, InterruptedException {
         assertThatThrownBy(() -> restore(new LimitedVolume(LimitedVolume.BROKEN)))
                 .hasMessage(LimitedVolume.BROKEN);
         restore(new LimitedVolume(LimitedVolume.UNSUPPORTED));
@@ -32,16 +33,19 @@ class DataDirRestoreTest {
     }
 
     @Test
-    void linkToAnEmptyDisk_staysALink() throws IOException {
+    void linkToAnEmptyDisk_staysALink() throws IOException, InterruptedException {
         Files.createDirectories(home.resolve("disk/lost+found"));
         Path link = Files.createSymbolicLink(home.resolve("version-2"), home.resolve("disk"));
         restore(new RealFileSystem());
         assertThat(link).isSymbolicLink();
     }
 
-    private void restore(FileSystem volume) throws IOException {
+    private void restore(FileSystem volume) throws IOException, InterruptedException {
         PrintWriter out = new PrintWriter(text);
-        new DataDirRestore(volume, home, new RestoreOutput(out, new Progress(out, false), false))
+        new DataDirRestore(
+                        volume,
+                        home,
+                        new RestoreOutput(out, new Progress(out, false), new InterruptNotice("test", out), false))
                 .run(new DataTree(), 5);
         assertThat(volume.list(home + "/version-2"))
                 .containsExactly("acceptedEpoch", "currentEpoch", "ensembleId", "snapshot.500000000");

@@ -413,13 +413,13 @@ class DatabaseRestoreTest {
             --data-dir new                                        | --at
             --at latest --before latest --data-dir new            | --before
             --at latest                                           | --servers
-            --at yesterday --data-dir new                         | yesterday
+            --at tomorrow --data-dir new                          | tomorrow
             --at latest --servers localhost:1 --path /a --no-wait | --no-wait
             --at latest --data-dir new --path /a                  | --path
             --at latest --servers localhost:1 --overwrite         | --path
             --at latest --servers localhost:1/chroot              | chroot
             --at latest --servers localhost:x --path /a           | localhost:x
-            --at latest --servers localhost:1 --path a/           | a/
+            --at latest --servers localhost:1 --path a/b          | a/b
             --at latest --servers localhost:1 --path /zookeeper   | /zookeeper
             --at latest --servers localhost:1 --admin localhost:1 | http://
             """)

@@ -159,8 +159,7 @@ class LeaseWaitInProgressTest {
                     .containsOnlyOnce(WAY_OUT);
             restore("--end-wait", target(servers, waiting.get()), "--yes").succeeded();
 
-            assertThat(command.get().succeeded().text())
-                    .contains(LENGTH, WAY_OUT + " --servers " + servers, "Restored");
+            assertThat(command.get().succeeded().text()).contains(LENGTH, "Restored");
             for (String server : servers.split(",", -1)) {
                 superuser(server).close();
             }

@@ -2,6 +2,7 @@ package io.matriarch.cli.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Zxid;
@@ -53,10 +54,25 @@ final class Restores {
         return run(new RestoreCommand(), args);
     }
 
+    /** Returns the arguments of the commands of one name that {@code text} suggests. No argument may need quotes. */
+    static List<List<String>> printed(String name, String text) {
+        return text.lines()
+                .filter(line -> line.startsWith("  matriarch " + name + " "))
+                .map(line -> List.of(line.strip().split(" ")))
+                .map(words -> words.subList(2, words.size()))
+                .toList();
+    }
+
+    static Outcome shell(Object... args) {
+        CommandLine shell = new CommandLine(new ShellCommand());
+        shell.getCommandSpec().versionProvider(() -> new String[] {"test"});
+        return run(shell, args);
+    }
+
     static Outcome run(Object command, Object... args) {
         StringWriter text = new StringWriter();
         PrintWriter writer = new PrintWriter(text, true);
-        int exit = new CommandLine(command)
+        int exit = (command instanceof CommandLine line ? line : new CommandLine(command))
                 .setOut(writer)
                 .setErr(writer)
                 .execute(words(args).toArray(String[]::new));

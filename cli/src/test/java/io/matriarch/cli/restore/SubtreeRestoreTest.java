@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.WrittenHistory;
 import io.matriarch.cli.restore.Restores.Outcome;
-import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.server.MatriarchServer;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 class SubtreeRestoreTest {
     private static final List<ACL> OWNER_ONLY =
@@ -85,12 +83,6 @@ class SubtreeRestoreTest {
 
     private Outcome restoreApp(Zxid at, Object... more) {
         return restoreVia(address(server), at, "--path", "/app", List.of(more));
-    }
-
-    private static CommandLine shell() {
-        CommandLine shell = new CommandLine(new ShellCommand());
-        shell.getCommandSpec().versionProvider(() -> new String[] {"test"});
-        return shell;
     }
 
     private Zxid now() throws Exception {
@@ -144,17 +136,12 @@ class SubtreeRestoreTest {
         old.put("/used", before.get("/used"));
         assertThat(dump(client, "/app")).isEqualTo(old);
 
-        String undo = text.lines()
-                .filter(line -> line.startsWith("  matriarch shell "))
-                .findFirst()
-                .orElseThrow();
-        assertThat(shell().execute(undo.substring("  matriarch shell ".length()).split(" ")))
-                .isZero();
+        Restores.shell(Restores.printed("shell", text).get(0)).succeeded();
         assertThat(dump(client, "/app")).isEqualTo(before);
     }
 
     @Test
-    void restoresTypes_skipsEphemerals_andWarnsOfCountersAndQuotas() throws Exception {
+    void restoresTypes_skipsEphemerals_advancesCounters_andWarnsOfQuotas() throws Exception {
         put(client, "/app", "");
         client.create("/app/box", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
         client.create("/app/box/n-", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
@@ -169,7 +156,7 @@ class SubtreeRestoreTest {
         assertThat(restoreVia(address(server), point, "--path", "/", "--yes")
                         .succeeded()
                         .text())
-                .contains("/app/box: from 2 to 1", "/app: count=77");
+                .contains("/app/box: from 1 to 2", "/app: count=77");
 
         DataTree tree = Archive.open(data).load(now());
         assertThat(tree.find("/app/box").isContainer()).isTrue();
@@ -311,8 +298,8 @@ class SubtreeRestoreTest {
         }
         client.setACL("/app/denied", new ArrayList<>(OWNER_ONLY), -1);
         client.create("/app/taken", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        assertThat(shell().execute("--servers", address(server), "setquota", "-N", "1", "/app/full"))
-                .isZero();
+        Restores.shell("--servers", address(server), "setquota", "-N", "1", "/app/full")
+                .succeeded();
 
         restoreApp(point, "--yes")
                 .failedWith(

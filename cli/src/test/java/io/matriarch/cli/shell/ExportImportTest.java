@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.IOException;
@@ -14,10 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.apache.zookeeper.AsyncCallback.StatCallback;
-import org.apache.zookeeper.AsyncCallback.StringCallback;
-import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.AsyncCallback.VoidCallback;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
@@ -159,7 +162,7 @@ class ExportImportTest {
         assertThat(ok("ls /")).contains("[]");
     }
 
-    /** Applies the first create and the first setACL, but reports {@code outcome} for them. */
+    /** Applies the first multi and the first setACL, but reports {@code outcome} for them. */
     @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException
     private static final class LosingClient extends ZooKeeper {
         private final Code outcome;
@@ -172,12 +175,22 @@ class ExportImportTest {
         }
 
         @Override
-        public void create(
-                String path, byte[] data, List<ACL> acl, CreateMode mode, StringCallback done, Object context) {
-            boolean loses = path.equals("/app") && !hasLostCreate;
-            hasLostCreate |= loses;
-            StringCallback lost = (code, at, with, name) -> done.processResult(outcome.intValue(), at, with, name);
-            super.create(path, data, acl, mode, loses ? lost : done, context);
+        public List<OpResult> multi(Iterable<Op> ops) throws InterruptedException, KeeperException {
+            List<OpResult> results = super.multi(ops);
+            if (!hasLostCreate) {
+                hasLostCreate = true;
+                throw KeeperException.create(Code.CONNECTIONLOSS);
+            }
+            return results;
+        }
+
+        @Override
+        public void sync(String path, VoidCallback done, Object context) {
+            boolean isExpired = hasLostCreate && outcome == Code.SESSIONEXPIRED;
+            super.sync(
+                    path,
+                    isExpired ? (code, at, with) -> done.processResult(outcome.intValue(), at, with) : done,
+                    context);
         }
 
         @Override
@@ -191,11 +204,13 @@ class ExportImportTest {
     private void importLosing(Code outcome) throws Exception {
         write("/app", READ_ONLY, "/app/a", READ_ONLY, "/app/a/b", READ_ONLY + ",\"container\":true");
         ZooKeeper client = new LosingClient(servers, outcome);
-        try {
+        try (DataSpool spool = new DataSpool()) {
             Importer importer = new Importer(
-                    client, new ImportFile(file, null, null, client.getClientConfig()), Importer.OnDifference.FAIL);
-            importer.plan();
-            importer.apply();
+                    client,
+                    new ImportFile(file, null, null, client.getClientConfig(), spool),
+                    Importer.OnDifference.FAIL,
+                    new Progress(new PrintWriter(said), false));
+            importer.apply(importer.plan());
         } finally {
             client.close();
         }
@@ -219,7 +234,7 @@ class ExportImportTest {
 
     @Test
     void aRerunFinishesAnImportThatFailed() {
-        assertThatThrownBy(() -> importLosing(Code.SESSIONEXPIRED)).isInstanceOf(KeeperException.class);
+        assertThatThrownBy(() -> importLosing(Code.SESSIONEXPIRED)).isInstanceOf(SubtreeException.class);
         assertThat(ok("getAcl /app")).contains("127.0.0.1");
 
         assertThat(ok("import FILE", "getAcl /app")).isEqualTo("'world,'anyone\n: r\n");

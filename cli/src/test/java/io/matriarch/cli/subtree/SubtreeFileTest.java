@@ -100,6 +100,10 @@ class SubtreeFileTest {
             "data":null | "data":7 | line 2 | 7
             "data":null | "data":"\\ud800" | line 2 | surrogate
             "data":null | "data":null,"data":"x" | line 2 | data
+            "data":null | "data":text | line 2 | double quotes
+            "data":null, | "data":null | line 2 | comma is missing
+            "data":null | "data":"c:\\dir" | line 2 | backslash
+            "data":null | /* no data */ "data":null | line 2 | no comments
             cdrwa | all | line 2 | all
             /app/empty | /application | line 3 | /application
             /app/empty | /app/empty/ | line 3 | /app/empty/
@@ -111,6 +115,8 @@ class SubtreeFileTest {
         Path file = written();
         Files.writeString(file, Files.readString(file).replace(valid, invalid));
 
-        assertThatThrownBy(() -> read(file)).hasMessageContainingAll("app.json", line, fact);
+        assertThatThrownBy(() -> read(file))
+                .hasMessageContainingAll("app.json", line, fact)
+                .hasMessageNotContainingAny("Feature", "(code ");
     }
 }

@@ -123,7 +123,7 @@ final class RestoreCommand {
                     DatabaseCommands.error(409, NAME, "another restore is in progress"));
         }
         long beganNanos = System.nanoTime();
-        if (!rateLimit.isReady(beganNanos)) {
+        if (DatabaseCommands.isLimited(request) && !rateLimit.isReady(beganNanos)) {
             isBusy.set(false);
             metrics.accept(counts -> counts.rateLimited(false));
             return CompletableFuture.completedFuture(DatabaseCommands.rateLimited(NAME));

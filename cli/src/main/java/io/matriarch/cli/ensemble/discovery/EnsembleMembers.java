@@ -51,6 +51,27 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         return of(settings(zooCfg), zooCfg.toString()).clientAddresses();
     }
 
+    /**
+     * Returns the client addresses in the configuration file of a server on this machine, which may be standalone.
+     *
+     * @throws CannotVerifyException if the file is unreadable or invalid
+     */
+    public static List<Address> readOwnClients(Path zooCfg) throws CannotVerifyException {
+        Properties settings = settings(zooCfg);
+        if (settings.stringPropertyNames().stream().noneMatch(key -> key.startsWith(SERVER))) {
+            // A standalone server is like the only member.
+            settings.setProperty(
+                    SERVER + 1,
+                    new Address(
+                                    Address.unbracketed(settings.getProperty("clientPortAddress", ANY_HOST)
+                                            .strip()),
+                                    1) + ":1");
+        }
+        return of(settings, zooCfg.toString()).withWildcardsAt("localhost").clientAddresses().values().stream()
+                .distinct()
+                .toList();
+    }
+
     private static Properties settings(Path zooCfg) throws CannotVerifyException {
         Properties settings = load(zooCfg);
         String dynamicFile = settings.getProperty("dynamicConfigFile");

@@ -13,7 +13,9 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeOutline;
+import io.matriarch.core.tree.Znode;
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -455,7 +457,11 @@ public final class History {
     /** Writes this server's committed configuration to /zookeeper/config, locally and without a transaction (ZAB-14). */
     public void showConfig(Now now) {
         Configuration committed = configurations.membership().committed();
-        if (!committed.text().isEmpty()) {
+        // Deviation: a standalone server erases the members of an ensemble that its data came from, because clients
+        // follow them.
+        Znode shown = tree().find(DataTree.CONFIG);
+        Bytes text = shown == null ? null : shown.data();
+        if (!committed.text().isEmpty() || (text != null && text.length() > 0)) {
             tree().setConfig(committed.text(), committed.version(), now.wallMillis());
         }
     }

@@ -6,12 +6,14 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.KeeperStatus;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.internal.monitoring.ProcessInfo;
 import io.matriarch.server.internal.monitoring.ServerWarnings;
 import io.matriarch.server.json.JsonLine;
 import io.matriarch.wire.client.KeeperFlag;
+import io.matriarch.wire.election.HostPort;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,7 +38,10 @@ final class PeerCommand {
             return "A standalone server has no ensemble.\n" + warningLines()
                     + treeSizes(core).entrySet().stream()
                             .map(size -> size.getKey() + ": " + size.getValue() + "\n")
-                            .collect(Collectors.joining());
+                            .collect(Collectors.joining())
+                    + (status == null || !status.integrity().ensemble().isKnown()
+                            ? ""
+                            : "ensembleId: " + status.integrity().ensemble() + "\n");
         } else if (status == null) {
             return "This server has only just begun.\n" + warningLines();
         }
@@ -69,6 +74,14 @@ final class PeerCommand {
         KeeperStatus keeper = status.keeper();
         Map<String, Object> more = new LinkedHashMap<>();
         more.put("ensembleId", status.integrity().ensemble().toString());
+        AdminSettings admin = config.admin();
+        if (admin.isEnabled() && admin.port() != 0) {
+            more.put(
+                    "adminUrl",
+                    (admin.tls() == null ? "http://" : "https://")
+                            + new HostPort(admin.host(), admin.port())
+                            + admin.commandUrl());
+        }
         more.put("keeperEnabled", keeper.isEnabled());
         more.put("keeperFlags", keeper.flags().stream().map(KeeperFlag::label).toList());
         more.put("keeperReason", keeper.reason());

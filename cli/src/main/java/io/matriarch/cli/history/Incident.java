@@ -1,0 +1,34 @@
+package io.matriarch.cli.history;
+
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.txn.TxnHeader;
+
+/**
+ * A series of deletes or overwrites by one session, such as a {@code deleteall}.
+ *
+ * @param path the smallest subtree that contains the znodes
+ * @param first the first transaction
+ * @param last the zxid of the last transaction
+ * @param znodes the number of znodes, without ephemeral ones
+ * @param isRoutine whether it looks like an application's ordinary work, such as consuming a queue or updating a counter
+ */
+record Incident(Kind kind, String path, TxnHeader first, Zxid last, long znodes, boolean isRoutine) {
+    enum Kind {
+        DELETION,
+        OVERWRITE
+    }
+
+    boolean overlaps(Incident other) {
+        return ZnodeChange.isWithin(path, other.path) || ZnodeChange.isWithin(other.path, path);
+    }
+
+    static String commonAncestor(String one, String other) {
+        String ancestor = one;
+        while (!ZnodeChange.isWithin(other, ancestor)) {
+            ancestor = ZnodePaths.parent(ancestor);
+        }
+        return ancestor;
+    }
+}

@@ -1,0 +1,67 @@
+package io.matriarch.cli.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the few incidents that a summary shows, in constant memory. */
+final class Incidents {
+    private final Shortlist deletions = new Shortlist(4);
+    private final Shortlist overwrites = new Shortlist(2);
+    private final Shortlist routineDeletions = new Shortlist(1);
+    private final Shortlist routineOverwrites = new Shortlist(1);
+    private long total;
+
+    /** The largest incident and the latest ones. */
+    private static final class Shortlist {
+        private final int maxLatest;
+        private final List<Incident> latest = new ArrayList<>();
+        private @Nullable Incident largest;
+
+        Shortlist(int maxLatest) {
+            this.maxLatest = maxLatest;
+        }
+
+        void add(Incident incident) {
+            largest = largest == null || incident.znodes() >= largest.znodes() ? incident : largest;
+            latest.add(incident);
+            latest.sort(Comparator.comparing(each -> each.first().zxid()));
+            latest.subList(0, Math.max(0, latest.size() - maxLatest)).clear();
+        }
+
+        List<Incident> list() {
+            return Stream.concat(Stream.ofNullable(largest), latest.stream())
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    void add(Incident incident) {
+        total++;
+        if (incident.kind() == Incident.Kind.DELETION) {
+            (incident.isRoutine() ? routineDeletions : deletions).add(incident);
+        } else {
+            (incident.isRoutine() ? routineOverwrites : overwrites).add(incident);
+        }
+    }
+
+    /**
+     * Returns the incidents to show, oldest first. Their commands do not compete: routine work appears only if there is nothing more
+     * unusual, and an overwrite does not appear with a deletion in the same subtree.
+     */
+    List<Incident> shown() {
+        boolean isAllRoutine = deletions.list().isEmpty() && overwrites.list().isEmpty();
+        List<Incident> deleted = deletions.list().isEmpty() ? routineDeletions.list() : deletions.list();
+        Stream<Incident> overwritten = (isAllRoutine ? routineOverwrites : overwrites)
+                .list().stream().filter(overwrite -> deletions.list().stream().noneMatch(overwrite::overlaps));
+        return Stream.concat(deleted.stream(), overwritten)
+                .sorted(Comparator.comparing(each -> each.first().zxid()))
+                .toList();
+    }
+
+    long total() {
+        return total;
+    }
+}

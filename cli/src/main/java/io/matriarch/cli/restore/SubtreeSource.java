@@ -1,0 +1,66 @@
+package io.matriarch.cli.restore;
+
+import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.subtree.PlanPolicy;
+import io.matriarch.cli.subtree.SourceZnode;
+import io.matriarch.cli.subtree.SparseTree;
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.cli.terminal.ShellWords;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.wire.Zxid;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The znodes that a subtree restore writes.
+ *
+ * @param at the path in the ensemble at which {@code root} is written
+ * @param later what the log says about znodes that clients have created again
+ * @param missed the znodes that were written during the deletion that follows the restore point, and are not restored
+ */
+record SubtreeSource(SourceZnode root, String at, PlanPolicy.Recreated later, List<String> missed) {
+    /** Selects the subtree at {@code path} as {@code tree} has it. */
+    static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target) throws IOException {
+        Znode znode = tree.find(path);
+        if (znode == null) {
+            throw new RestoreException(
+                    path + " did not exist at zxid " + tree.lastApplied() + ". To find when it existed, run: "
+                            + ShellWords.line(List.of("matriarch", "history", path, "--from", archive)));
+        } else if (znode.ephemeralOwner() != 0) {
+            throw new RestoreException(path + " was an ephemeral znode. Only its owner can create it again.");
+        } else if (!target.equals(path)) {
+            return moved(TreeZnode.of(znode), target);
+        }
+        Map<Znode, Long> sequences = new HashMap<>();
+        LaterHistory later = new LaterHistory(
+                archive,
+                tree.lastApplied(),
+                path,
+                other -> (ZnodeChange.isWithin(other, path) || ZnodeChange.isWithin(path, other))
+                        && tree.find(other) != null,
+                (parent, counter) -> sequences.merge(Objects.requireNonNull(tree.find(parent)), counter, Math::max));
+        return new SubtreeSource(
+                TreeZnode.leadingTo(tree, path, sequences), ZnodePaths.ROOT, later, later.writtenDuringDeletion());
+    }
+
+    /** Selects the znodes that an {@link UndoScan} has found below {@code path}. */
+    static SubtreeSource ofUndo(Archive archive, Zxid point, SparseTree found, String path, String target)
+            throws IOException {
+        if (!target.equals(path)) {
+            return moved(found.at(path), target);
+        }
+        LaterHistory later = new LaterHistory(
+                archive, point, path, other -> found.find(other) != null, (parent, counter) -> found.at(parent)
+                        .raiseSequence(counter));
+        return new SubtreeSource(found.at(ZnodePaths.ROOT), ZnodePaths.ROOT, later, List.of());
+    }
+
+    private static SubtreeSource moved(SourceZnode root, String target) {
+        return new SubtreeSource(root, target, (path, czxid) -> PlanPolicy.Lifetime.UNKNOWN, List.of());
+    }
+}

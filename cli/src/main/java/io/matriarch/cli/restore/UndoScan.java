@@ -1,0 +1,115 @@
+package io.matriarch.cli.restore;
+
+import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.subtree.SourceZnode.Role;
+import io.matriarch.cli.subtree.SparseTree;
+import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.server.internal.changes.ZnodeChange.Operation;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.txn.Txn;
+import io.matriarch.wire.txn.TxnHeader;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what one session deleted or overwrote in a subtree, each znode as it was at that moment. Other clients keep working during a
+ * deletion, so no single state of the tree has these znodes. What they deleted meanwhile, such as consumed queue items, stays deleted.
+ */
+final class UndoScan implements Archive.Visitor {
+    private final String root;
+    private final Zxid last;
+    private final boolean isOfDeletes;
+    private final SparseTree found = new SparseTree();
+
+    /** The ACLs from before the session changed them. The shell's deleteall removes the CREATE permission from a busy queue. */
+    private final Map<String, List<ACL>> originalAcls = new HashMap<>();
+
+    private @Nullable Long session;
+    private Zxid reached = Zxid.NONE;
+    private boolean hasFound;
+
+    private UndoScan(String root, Zxid last, boolean isOfDeletes) {
+        this.root = root;
+        this.last = last;
+        this.isOfDeletes = isOfDeletes;
+    }
+
+    /** Reads the transactions after {@code point} up to {@code last}. The session is that of the first one. */
+    static SparseTree read(Archive archive, Zxid point, Zxid last, String root, boolean isOfDeletes)
+            throws IOException {
+        UndoScan scan = new UndoScan(root, last, isOfDeletes);
+        archive.scan(point, scan);
+        if (!scan.reached.equals(last)) {
+            throw new RestoreException(archive + " has no transaction " + last + " after " + point
+                    + ". Use a newer backup, or the source that 'matriarch history' has read.");
+        } else if (!scan.hasFound) {
+            throw new RestoreException("The session of the transaction after " + point
+                    + (isOfDeletes ? " deleted" : " overwrote") + " nothing in " + root + " until " + last
+                    + ". Use the command that 'matriarch history' prints.");
+        }
+        return scan.found;
+    }
+
+    @Override
+    public boolean visit(Txn txn, DataTree before) {
+        TxnHeader header = txn.header();
+        if (header.zxid().isAfter(last)) {
+            return false;
+        }
+        reached = header.zxid();
+        session = session == null ? Long.valueOf(header.clientId()) : session;
+        boolean isOwn = session == header.clientId();
+        ZnodeChange.forEach(txn, change -> {
+            Znode znode = before.find(change.path());
+            boolean isRestorable =
+                    znode != null && znode.ephemeralOwner() == 0 && !ZnodePaths.isReserved(change.path());
+            if (znode != null && isRestorable && isOwn && ZnodeChange.isWithin(change.path(), root)) {
+                take(change, znode, before);
+            }
+        });
+        return true;
+    }
+
+    private void take(ZnodeChange change, Znode znode, DataTree before) {
+        String path = change.path();
+        TreeZnode state = TreeZnode.of(znode);
+        Operation operation = change.operation();
+        if (isOfDeletes && operation == Operation.SET_ACL) {
+            originalAcls.putIfAbsent(path, state.acl());
+        }
+        if (operation == Operation.CREATE || isOfDeletes != (operation == Operation.DELETE)) {
+            return;
+        }
+        SparseTree.Node node = found.at(path);
+        // A client may create a parent again without its data, and the session then deletes that one too.
+        if (node.role() != Role.RESTORED || (isOfDeletes && state.dataBytes() > 0)) {
+            SparseTree.Content content = state.content();
+            node.set(
+                    Role.RESTORED,
+                    new SparseTree.Content(
+                            content.data(),
+                            content.dataBytes(),
+                            originalAcls.getOrDefault(path, content.acl()),
+                            content.mode(),
+                            content.ttlMillis(),
+                            content.czxid()));
+        }
+        node.raiseSequence(state.nextSequence());
+        hasFound = true;
+        for (String above = ZnodePaths.parent(path);
+                found.at(above).role() == Role.REQUIRED;
+                above = ZnodePaths.parent(above)) {
+            TreeZnode ancestor = TreeZnode.of(Objects.requireNonNull(before.find(above)));
+            found.at(above).set(Role.ANCESTOR, ancestor.content());
+            found.at(above).raiseSequence(ancestor.nextSequence());
+        }
+    }
+}

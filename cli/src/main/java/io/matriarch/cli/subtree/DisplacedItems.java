@@ -1,0 +1,104 @@
+package io.matriarch.cli.subtree;
+
+import io.matriarch.wire.Bytes;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the sequential znodes whose names newer znodes have taken. That happens when producers create a deleted queue again, because its
+ * counter then starts at 0. Such an item gets a new number, unless an earlier run has already given it one.
+ */
+final class DisplacedItems {
+    private final Map<String, List<Change>> byParent = new LinkedHashMap<>();
+
+    /** For each parent, the lowest number that a renumbered item can have. Lower ones belong to items of the source. */
+    private final Map<String, Long> firstNewNumber = new HashMap<>();
+
+    /** Whether {@code saved} is a leaf that a sequential create can have made. */
+    static boolean isItem(SourceZnode saved) {
+        long number = ZnodePaths.sequenceOf(saved.name());
+        return number >= 0
+                && number <= Integer.MAX_VALUE
+                && saved.role() == SourceZnode.Role.RESTORED
+                && saved.children().isEmpty();
+    }
+
+    void add(String path, SourceZnode saved) {
+        byParent.computeIfAbsent(ZnodePaths.parent(path), parent -> new ArrayList<>())
+                .add(Change.append(path, saved));
+    }
+
+    /** Records an existing parent before its children are compared. */
+    void noteParent(String path, SourceZnode saved) {
+        if (saved.children().stream().anyMatch(DisplacedItems::isItem)) {
+            firstNewNumber.put(
+                    path,
+                    1
+                            + saved.children().stream()
+                                    .mapToLong(child -> ZnodePaths.sequenceOf(child.name()))
+                                    .max()
+                                    .orElse(0));
+        }
+    }
+
+    /** Plans the items that no sibling with the same prefix and data stands for. */
+    void addTo(SubtreePlan plan, LiveTree live) throws IOException, InterruptedException {
+        for (Map.Entry<String, List<Change>> parent : byParent.entrySet()) {
+            Map<List<Object>, Deque<String>> siblings = readSiblings(parent.getKey(), live);
+            parent.getValue().sort(Comparator.comparing(Change::path));
+            Set<String> standIns = new HashSet<>();
+            for (Change item : parent.getValue()) {
+                byte[] data = item.znode().data();
+                Deque<String> same = siblings.getOrDefault(
+                        keyOf(item.path(), data == null ? null : Bytes.wrap(data)), new ArrayDeque<>());
+                if (same.isEmpty()) {
+                    plan.appends.add(item);
+                } else {
+                    standIns.add(same.remove());
+                    plan.unchanged++;
+                }
+            }
+            plan.keptExtra.removeAll(standIns);
+        }
+    }
+
+    private Map<List<Object>, Deque<String>> readSiblings(String parent, LiveTree live)
+            throws IOException, InterruptedException {
+        long firstNew = firstNewNumber.getOrDefault(parent, 0L);
+        List<String> paths =
+                Objects.requireNonNullElse(live.read(parent, true), LiveZnode.UNREADABLE).children().stream()
+                        .filter(name -> ZnodePaths.sequenceOf(name) >= firstNew)
+                        .map(name -> ZnodePaths.child(parent, name))
+                        .toList();
+        Map<List<Object>, Deque<String>> siblings = new HashMap<>();
+        for (int from = 0; from < paths.size(); from += LiveTree.WINDOW) {
+            live.read(paths.subList(from, Math.min(paths.size(), from + LiveTree.WINDOW)), path -> false)
+                    .forEach((path, znode) -> siblings.computeIfAbsent(
+                                    keyOf(path, znode.data()), key -> new ArrayDeque<>())
+                            .add(path));
+        }
+        return siblings;
+    }
+
+    private static List<Object> keyOf(String path, @Nullable Bytes data) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(data == null ? new byte[0] : data.toByteArray());
+            return List.of(ZnodePaths.prefixOf(path), Bytes.wrap(hash));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.matriarch.cli.subtree;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decisions about znodes that differ from the source.
+ *
+ * @param overwrites whether to overwrite other data and ACLs
+ * @param extras what to do with znodes that the source lacks
+ * @param counters which sequence counters to advance
+ * @param recreated what is known about znodes that clients created again; null to treat them like any other difference
+ * @param isByClient false if the plan only previews a restore of the whole database, which no ACL or ephemeral znode obstructs
+ * @param copy saves the present state of each znode that the plan overwrites or deletes; null if no copy is wanted
+ */
+public record PlanPolicy(
+        boolean overwrites,
+        Extras extras,
+        Counters counters,
+        @Nullable Recreated recreated,
+        boolean isByClient,
+        @Nullable Copy copy) {
+    /** The handling of znodes that the source lacks. */
+    public enum Extras {
+        /** Lists no children. The paths may then be relative to a chroot. */
+        IGNORE,
+        KEEP,
+        DELETE
+    }
+
+    /** The sequence counters to advance. Each step costs the servers a create and a delete. */
+    public enum Counters {
+        ALL,
+        /** Those of znodes with sequential children, and those that take at most {@link #MAX_STEPS}. */
+        AUTO,
+        NONE;
+
+        public static final long MAX_STEPS = 1_000_000;
+    }
+
+    /** The type of an existing znode, which servers do not reveal to clients. */
+    public enum Lifetime {
+        PERSISTENT,
+        /** A container or a TTL znode. */
+        TEMPORARY,
+        UNKNOWN
+    }
+
+    /** Looks up znodes that are newer than those of the source. */
+    @FunctionalInterface
+    public interface Recreated {
+        Lifetime lifetimeOf(String path, long czxid);
+    }
+
+    /** Receives znodes before they are overwritten or deleted. */
+    @FunctionalInterface
+    public interface Copy {
+        void save(SavedZnode znode) throws IOException;
+    }
+}

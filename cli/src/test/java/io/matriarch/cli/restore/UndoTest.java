@@ -1,0 +1,348 @@
+package io.matriarch.cli.restore;
+
+import static io.matriarch.cli.restore.Restores.address;
+import static io.matriarch.cli.restore.Restores.dump;
+import static io.matriarch.cli.restore.Restores.get;
+import static io.matriarch.cli.restore.Restores.printed;
+import static io.matriarch.cli.restore.Restores.put;
+import static io.matriarch.cli.restore.Restores.restore;
+import static io.matriarch.cli.restore.Restores.run;
+import static io.matriarch.cli.restore.Restores.set;
+import static io.matriarch.cli.restore.Restores.shell;
+import static io.matriarch.cli.restore.Restores.superuser;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.cli.archive.Archive;
+import io.matriarch.cli.backup.BackupCommand;
+import io.matriarch.cli.history.HistoryCommand;
+import io.matriarch.cli.restore.Restores.Outcome;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.wire.Zxid;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Mistakes in a subtree that an application uses, undone with the command that {@code history} prints. */
+@Timeout(180)
+class UndoTest {
+    private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
+
+    @TempDir
+    private Path directory;
+
+    private MatriarchServer server;
+    private ZooKeeper app;
+    private ZooKeeper operator;
+
+    @BeforeEach
+    void start() throws Exception {
+        server = Restores.server(directory.resolve("data"));
+        app = superuser(address(server));
+        operator = superuser(address(server));
+        put(app, "/anchor", "");
+        put(app, "/app", "settings");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        app.close();
+        operator.close();
+        server.kill();
+    }
+
+    private String history(Object... more) {
+        return run(
+                        new HistoryCommand(),
+                        "/app",
+                        "--from",
+                        directory.resolve("data"),
+                        "--servers",
+                        address(server),
+                        List.of(more))
+                .succeeded()
+                .text();
+    }
+
+    private Outcome undo(List<String> command, Object... more) {
+        return restore(command, "--save-dir", directory, "--yes", List.of(more));
+    }
+
+    private List<String> onlyCommand() {
+        String text = history();
+        assertThat(printed("restore", text)).as(text).hasSize(1);
+        return printed("restore", text).get(0);
+    }
+
+    private String offer(String parent, String data) throws Exception {
+        return app.create(
+                parent + "/item-", data.getBytes(StandardCharsets.UTF_8), OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
+    }
+
+    private List<String> items() throws Exception {
+        List<String> items = new ArrayList<>();
+        for (String name : new TreeSet<>(app.getChildren("/app", false))) {
+            items.add(get(app, "/app/" + name));
+        }
+        return items;
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("matriarch.seeds", 3));
+    }
+
+    /** The operator deletes random leaves until nothing is left, while the application writes, produces and consumes. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyZnodeReturnsAsItWasDeleted_andNoNumberIsIssuedTwice(int seed) throws Exception {
+        Random random = new Random(seed);
+        Map<String, String> deleted = new TreeMap<>();
+        Map<String, String> issued = new HashMap<>();
+        for (String path : List.of("/app/a", "/app/a/b", "/app/c")) {
+            put(app, path, "initial");
+        }
+        for (int step = 0; operator.exists("/app", false) != null; step++) {
+            List<String> paths = ZKUtil.listSubTreeBFS(operator, "/app");
+            String path = paths.get(random.nextInt(paths.size()));
+            boolean isItem = path.contains("item-");
+            int action = random.nextInt(step < 30 ? 4 : 12);
+            if (action >= 4 && operator.exists(path, false).getNumChildren() == 0) {
+                deleted.put(
+                        path.substring("/app".length()), dump(operator, path).get(""));
+                operator.delete(path, -1);
+            } else if (action == 0) {
+                set(app, path, "v" + step);
+            } else if (action == 1 && isItem) {
+                app.delete(path, -1);
+            } else if (action < 4 && !isItem) {
+                issued.put(path, offer(path, "job" + step));
+            }
+        }
+        List<String> command = onlyCommand();
+
+        undo(command).succeeded();
+        assertThat(undo(command).succeeded().text()).contains("Nothing was changed");
+        assertThat(dump(app, "/app")).isEqualTo(deleted);
+        for (Map.Entry<String, String> last : issued.entrySet()) {
+            assertThat(offer(last.getKey(), "next")).isGreaterThan(last.getValue());
+        }
+    }
+
+    @Test
+    void aPlainRestoreNamesTheWritesThatItMisses_andAdvancesPastLaterNumbers() throws Exception {
+        put(app, "/app/a", "");
+        Zxid point = put(app, "/app/b", "");
+        operator.delete("/app/a", -1);
+        String item = offer("/app", "late");
+        ZKUtil.deleteRecursive(operator, "/app");
+
+        assertThat(undo(List.of(
+                                "--from",
+                                directory + "/data",
+                                "--at",
+                                point.toString(),
+                                "--path",
+                                "/app/",
+                                "--servers",
+                                address(server)))
+                        .succeeded()
+                        .text())
+                .contains(item, "history")
+                .doesNotContain("committed");
+        assertThat(offer("/app", "next")).isGreaterThan(item);
+    }
+
+    @Test
+    void itemsWhoseNamesProducersHaveTakenAreAppendedOnce() throws Exception {
+        for (int i = 0; i < 4; i++) {
+            offer("/app", "old" + i);
+        }
+        ZKUtil.deleteRecursive(operator, "/app");
+        put(app, "/app", "");
+        offer("/app", "new0");
+        offer("/app", "new1");
+        List<String> command = onlyCommand();
+
+        undo(command).succeeded();
+        undo(command, "--overwrite").succeeded();
+        offer("/app", "next");
+        assertThat(items()).containsExactly("new0", "new1", "old2", "old3", "old0", "old1", "next");
+        assertThat(get(app, "/app")).isEqualTo("settings");
+    }
+
+    @Test
+    void theAclThatDeleteAllGaveABusyQueueIsNotRestored() throws Exception {
+        operator.delete(offer("/app", "first"), -1);
+        operator.setACL("/app", new ArrayList<>(List.of(new ACL(Perms.ALL & ~Perms.CREATE, Ids.ANYONE_ID_UNSAFE))), -1);
+        operator.delete("/app", -1);
+
+        undo(onlyCommand()).succeeded();
+        assertThat(app.getACL("/app", null)).isEqualTo(OPEN);
+    }
+
+    @Test
+    void aParentThatALockHasCreatedAsAContainerIsReplacedOnceItIsFree() throws Exception {
+        operator.delete("/app", -1);
+        app.create("/app", new byte[0], OPEN, CreateMode.CONTAINER);
+        app.create("/app/lock", null, OPEN, CreateMode.EPHEMERAL);
+        List<String> command = onlyCommand();
+
+        undo(command).failedWith("/app: ", "container");
+        app.delete("/app/lock", -1);
+        undo(command).succeeded();
+        Znode restored = Archive.open(directory.resolve("data"))
+                .load(put(app, "/now", ""))
+                .find("/app");
+        assertThat(restored.isContainer()).isFalse();
+        assertThat(restored.data().asUtf8()).isEqualTo("settings");
+    }
+
+    @Test
+    void anOverwriteIsUndoneWithoutTouchingOtherWrites() throws Exception {
+        for (String name : List.of("a", "b", "busy")) {
+            put(app, "/app/" + name, "good");
+        }
+        set(operator, "/app/a", "bad");
+        for (int i = 0; i < 5; i++) {
+            set(app, "/app/busy", "count" + i);
+        }
+        set(operator, "/app/b", "bad");
+
+        assertThat(history()).startsWith("Overwrite of 2 znodes in /app").contains("1 more");
+        assertThat(history("--summary")).doesNotContain("setData");
+        undo(onlyCommand()).succeeded();
+        assertThat(items()).containsExactly("good", "good", "count4");
+    }
+
+    @Test
+    void aZnodeThatOnlySetDataCanFillIsRestoredExportedAndImported() throws Exception {
+        set(app, "/app", "x".repeat(0xfffff - 8 - (4 + "/app".length()) - 4 - 4));
+        Stat stat = app.exists("/app", false);
+        Path file = directory.resolve("export.json");
+        shell("--servers", address(server), "export", "/app", file).succeeded();
+        operator.delete("/app", -1);
+
+        undo(onlyCommand()).succeeded();
+        shell("--servers", address(server), "import", file, "/cop").succeeded();
+        for (String path : List.of("/app", "/cop")) {
+            assertThat(app.exists(path, false).getDataLength()).isEqualTo(stat.getDataLength());
+            assertThat(app.getACL(path, null)).isEqualTo(OPEN);
+        }
+    }
+
+    /** Five items remain of eight. A quota of six znodes is exactly full, and one of four is too small. */
+    @ParameterizedTest
+    @ValueSource(ints = {6, 4})
+    void aHardQuotaIsFilledButNotExceeded(int quota) throws Exception {
+        for (int i = 0; i < 8; i++) {
+            String item = offer("/app", "job" + i);
+            if (i < 3) {
+                app.delete(item, -1);
+            }
+        }
+        shell("--servers", address(server), "setquota", "-N", quota, "/app").succeeded();
+        ZKUtil.deleteRecursive(operator, "/app");
+
+        assertThat(undo(onlyCommand()).exit()).isEqualTo(quota == 6 ? 0 : 1);
+        assertThat(items()).hasSize(quota - 1);
+        if (quota == 6) {
+            app.delete("/app/item-0000000003", -1);
+            assertThat(offer("/app", "next")).isGreaterThan("/app/item-0000000007");
+        }
+    }
+
+    /** The first release marked the unfinished work of import with cra, and that of restore with r. */
+    @ParameterizedTest
+    @CsvSource({"restore, cra, cra", "import, cdrwa, r"})
+    void eachCommandFinishesWhatTheOtherHasLeft(String command, String own, String marker) throws Exception {
+        put(app, "/app/child", "x");
+        app.setACL("/app", Ids.READ_ACL_UNSAFE, -1);
+        Map<String, String> saved = dump(app, "/app");
+        Path file = directory.resolve("export.json");
+        shell("--servers", address(server), "export", "/app", file).succeeded();
+        ZKUtil.deleteRecursive(operator, "/app");
+        shell(
+                        "--servers",
+                        address(server),
+                        "create",
+                        "/app",
+                        "settings",
+                        "world:anyone:r,ip:127.0.0.1:" + own + ",ip:0.0.0.0/32:" + marker)
+                .succeeded();
+
+        (command.equals("import") ? shell("--servers", address(server), "import", file) : undo(onlyCommand()))
+                .succeeded();
+        assertThat(dump(app, "/app")).isEqualTo(saved);
+    }
+
+    @Test
+    void ctrlCSaysHowToContinue() throws Exception {
+        put(app, "/app/a", "");
+        ZKUtil.deleteRecursive(operator, "/app");
+        List<String> command = new ArrayList<>(onlyCommand());
+        CompletableFuture<Process> process = new CompletableFuture<>();
+        try (Relay relay = Relay.toClientPort(server.clientPort(), write -> {
+            process.join().toHandle().destroy();
+            return process.join().waitFor() != 0;
+        })) {
+            command.set(command.indexOf(address(server)), relay.address());
+            process.complete(
+                    Restores.start(directory.resolve("output"), List.of("-XX:TieredStopAtLevel=1"), command, "--yes"));
+            process.join().waitFor();
+        }
+        assertThat(directory.resolve("output")).content().contains("interrupted", "/app may be restored", "again");
+    }
+
+    @Test
+    void aBackupAndAnExportOfTheFirstReleaseAreRestored() throws Exception {
+        Path release = Path.of("src/test/resources/release-5d536485");
+        run(new BackupCommand(), "--verify", release.resolve("backup")).succeeded();
+        restore(
+                        "--from",
+                        release.resolve("backup"),
+                        "--at",
+                        "latest",
+                        "--path",
+                        "/app",
+                        "--to",
+                        "/restored",
+                        "--servers",
+                        address(server),
+                        "--allow-foreign",
+                        "--yes")
+                .succeeded();
+        shell("--servers", address(server), "import", release.resolve("export.json"), "/imported")
+                .succeeded();
+
+        assertThat(get(app, "/restored") + get(app, "/restored/q/item-0000000001"))
+                .isEqualTo("newerb");
+        assertThat(dump(app, "/imported")).isEqualTo(dump(app, "/restored"));
+        for (String root : List.of("/restored", "/imported")) {
+            assertThat(offer(root + "/q", "next")).endsWith("0000000002");
+        }
+    }
+}
