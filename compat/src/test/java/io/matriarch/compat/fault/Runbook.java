@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runbooks of the manual. Each is a section whose {@code sh} blocks start with a comment that names the machines, such
@@ -30,7 +32,8 @@ enum Runbook {
     static final String DISASTERS = "disaster-recovery.md";
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)\n(.*?)```");
-    private static final Pattern PRINTED_ZXID = Pattern.compile("matriarch restore .*--before (0x\\w+)");
+    private static final Pattern PRINTED_ZXID =
+            Pattern.compile("matriarch restore .*--before (0x\\w+).*--deleted-until (0x\\w+)");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern EXIT_CODE = Pattern.compile("(?m)^(.*?) +# exit code (\\d+)$");
 
@@ -53,6 +56,14 @@ enum Runbook {
 
     /** Executes all blocks in order, and returns their output. */
     String execute(OperatorShell shell) throws IOException, InterruptedException {
+        return execute(shell, null);
+    }
+
+    /**
+     * As {@link #execute(OperatorShell)}, unless {@code interruptions} is given. Each block is then interrupted at a random time, and pasted
+     * twice more. A repeated command may refuse, so the caller must check the result.
+     */
+    String execute(OperatorShell shell, @Nullable Random interruptions) throws IOException, InterruptedException {
         String section = List.of(textOf(page).split("\n## ")).stream()
                 .filter(text -> text.startsWith(heading + "\n"))
                 .findFirst()
@@ -62,17 +73,26 @@ enum Runbook {
         while (block.find()) {
             String script = EXIT_CODE.matcher(block.group(2)).replaceAll("code=0; $1 || code=\\$?; [ \\$code = $2 ]");
             for (int sid : machines(block.group(1), shell.size())) {
-                outputs.add(shell.run(sid, zxidIn(outputs) + script));
+                if (interruptions == null) {
+                    outputs.add(shell.run(sid, zxidIn(outputs) + script));
+                    continue;
+                }
+                String interrupted = "matriarch() { timeout " + (100 + interruptions.nextInt(1500))
+                        + "e-3 matriarch \"$@\" || exit 0; }\n";
+                shell.run(sid, "set +e\n" + interrupted + zxidIn(outputs) + script + "true");
+                for (int run = 0; run < 2; run++) {
+                    outputs.add(shell.run(sid, "set +e\n" + zxidIn(outputs) + script + "true"));
+                }
             }
         }
         assertThat(outputs).as("blocks of %s", heading).isNotEmpty();
         return String.join("", outputs);
     }
 
-    /** Sets ZXID as an operator would, from the command that {@code matriarch history} has printed. */
+    /** Sets ZXID and LAST as an operator would, from the command that {@code matriarch history} has printed. */
     private static String zxidIn(List<String> outputs) {
         Matcher printed = PRINTED_ZXID.matcher(String.join("", outputs));
-        return printed.find() ? "ZXID=" + printed.group(1) + "\n" : "";
+        return printed.find() ? "ZXID=" + printed.group(1) + " LAST=" + printed.group(2) + "\n" : "";
     }
 
     private static List<Integer> machines(String comment, int servers) {
