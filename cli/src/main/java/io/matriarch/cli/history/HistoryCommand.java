@@ -272,9 +272,8 @@ public final class HistoryCommand implements Callable<Integer> {
         if (!shown.isEmpty() && servers == null) {
             note("replace " + RestoreSuggestion.PLACEHOLDER + " with the connect string, or pass it with --servers.");
         }
-        if (incidents.total() > shown.size()) {
-            note((incidents.total() - shown.size())
-                    + " more deletions or overwrites are not shown. To see them, narrow PATH, --since or --until.");
+        if (!incidents.describeOmitted().isEmpty()) {
+            note(incidents.describeOmitted());
         }
         if (isSummary && shown.isEmpty()) {
             note("nothing was deleted or overwritten in this period.");

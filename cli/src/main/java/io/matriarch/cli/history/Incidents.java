@@ -13,6 +13,7 @@ final class Incidents {
     private final Shortlist routineDeletions = new Shortlist(1);
     private final Shortlist routineOverwrites = new Shortlist(1);
     private long total;
+    private long routine;
 
     /** The largest incident and the latest ones. */
     private static final class Shortlist {
@@ -40,6 +41,7 @@ final class Incidents {
 
     void add(Incident incident) {
         total++;
+        routine += incident.isRoutine() ? 1 : 0;
         if (incident.kind() == Incident.Kind.DELETION) {
             (incident.isRoutine() ? routineDeletions : deletions).add(incident);
         } else {
@@ -61,7 +63,15 @@ final class Incidents {
                 .toList();
     }
 
-    long total() {
-        return total;
+    /** Says how many incidents {@link #shown} omits; "" if there are none. */
+    String describeOmitted() {
+        List<Incident> shown = shown();
+        long omitted = total - shown.size();
+        long omittedRoutine =
+                routine - shown.stream().filter(Incident::isRoutine).count();
+        return omitted == 0
+                ? ""
+                : omitted + " more deletions or overwrites are not shown, of which " + omittedRoutine
+                        + " look like ordinary work. To see them, narrow PATH, --since or --until.";
     }
 }

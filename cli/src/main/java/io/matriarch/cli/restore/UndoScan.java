@@ -12,8 +12,10 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.zookeeper.data.ACL;
@@ -31,6 +33,9 @@ final class UndoScan implements Archive.Visitor {
 
     /** The ACLs from before the session changed them. The shell's deleteall removes the CREATE permission from a busy queue. */
     private final Map<String, List<ACL>> originalAcls = new HashMap<>();
+
+    /** The items of a queue that was created again, whose names earlier items have. */
+    private final List<Map.Entry<String, SparseTree.Content>> secondItems = new ArrayList<>();
 
     private @Nullable Long session;
     private Zxid reached = Zxid.NONE;
@@ -55,7 +60,16 @@ final class UndoScan implements Archive.Visitor {
                     + (isOfDeletes ? " deleted" : " overwrote") + " nothing in " + root + " until " + last
                     + ". Use the command that 'matriarch history' prints.");
         }
+        scan.secondItems.forEach(item -> scan.append(item.getKey(), item.getValue()));
         return scan.found;
+    }
+
+    private void append(String path, SparseTree.Content item) {
+        SparseTree.Node parent = found.at(ZnodePaths.parent(path));
+        long number = parent.nextSequence();
+        found.at(ZnodePaths.prefixOf(path) + String.format(Locale.ROOT, "%010d", number))
+                .set(Role.RESTORED, item);
+        parent.raiseSequence(number + 1);
     }
 
     @Override
@@ -89,8 +103,8 @@ final class UndoScan implements Archive.Visitor {
             return;
         }
         SparseTree.Node node = found.at(path);
-        // A client may create a parent again without its data, and the session then deletes that one too.
-        if (node.role() != Role.RESTORED || (isOfDeletes && state.dataBytes() > 0)) {
+        // Clients can create a znode again, so that the session deletes it twice. The first one had the real state.
+        if (node.role() != Role.RESTORED || (isOfDeletes && node.dataBytes() == 0 && state.dataBytes() > 0)) {
             SparseTree.Content content = state.content();
             node.set(
                     Role.RESTORED,
@@ -101,9 +115,14 @@ final class UndoScan implements Archive.Visitor {
                             content.mode(),
                             content.ttlMillis(),
                             content.czxid()));
+        } else if (isOfDeletes && ZnodePaths.sequenceOf(path) >= 0 && znode.createdChildren() == 0) {
+            secondItems.add(Map.entry(path, state.content()));
         }
         node.raiseSequence(state.nextSequence());
         hasFound = true;
+        found.at(ZnodePaths.parent(path))
+                .raiseSequence(Objects.requireNonNull(before.find(ZnodePaths.parent(path)))
+                        .createdChildren());
         for (String above = ZnodePaths.parent(path);
                 found.at(above).role() == Role.REQUIRED;
                 above = ZnodePaths.parent(above)) {

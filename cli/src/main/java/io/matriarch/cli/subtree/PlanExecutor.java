@@ -17,6 +17,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -335,6 +336,12 @@ public final class PlanExecutor {
         if ((isConflict || mayBeDone) && isDone(change, mayBeDone)) {
             return;
         } else if (code == Code.NONODE && change.kind() == Kind.DELETE) {
+            return;
+        } else if (code == Code.NOTEMPTY
+                && change.isReplacement()
+                && change.dataBytes() == 0
+                && change.znode().acl().equals(Ids.OPEN_ACL_UNSAFE)) {
+            // A client uses the container again. It has no content that the servers could delete.
             return;
         } else if (code == Code.NODEEXISTS
                 && renumbers

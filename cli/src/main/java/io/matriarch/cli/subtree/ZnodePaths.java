@@ -49,7 +49,7 @@ public final class ZnodePaths {
     }
 
     /** Returns a sequential path or name without its number. */
-    static String prefixOf(String sequential) {
+    public static String prefixOf(String sequential) {
         return sequential.substring(0, sequential.length() - SEQUENCE_DIGITS);
     }
 }

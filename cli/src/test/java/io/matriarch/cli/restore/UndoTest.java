@@ -195,6 +195,23 @@ class UndoTest {
     }
 
     @Test
+    void ofAZnodeThatWasDeletedTwice_theFirstReturns_andEveryItem() throws Exception {
+        for (String life : List.of("first", "second")) {
+            put(app, "/app/q", life);
+            operator.delete(offer("/app/q", life), -1);
+            operator.delete("/app/q", -1);
+        }
+        List<String> command = onlyCommand();
+
+        undo(command).succeeded();
+        undo(command).succeeded();
+        assertThat(get(app, "/app/q")).isEqualTo("first");
+        assertThat(app.getChildren("/app/q", false)).hasSize(2);
+        assertThat(get(app, "/app/q/item-0000000000") + get(app, "/app/q/item-0000000001"))
+                .isEqualTo("firstsecond");
+    }
+
+    @Test
     void theAclThatDeleteAllGaveABusyQueueIsNotRestored() throws Exception {
         operator.delete(offer("/app", "first"), -1);
         operator.setACL("/app", new ArrayList<>(List.of(new ACL(Perms.ALL & ~Perms.CREATE, Ids.ANYONE_ID_UNSAFE))), -1);
