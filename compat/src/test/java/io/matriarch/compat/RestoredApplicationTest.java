@@ -377,7 +377,16 @@ class RestoredApplicationTest {
         TreeWatch tree = open(two.watchTree("/app/settings", event -> {}));
         CuratorCache cache = open(CuratorCache.build(curator, "/app"));
         cache.start();
-        FutureTask<Boolean> arrival = new FutureTask<>(() -> parties.get(0).enter(BOUND.multipliedBy(4)));
+        FutureTask<Boolean> arrival = new FutureTask<>(() -> {
+            while (true) {
+                try {
+                    return parties.get(0).enter(BOUND.multipliedBy(4));
+                } catch (IllegalStateException denied) {
+                    // deleteall removes the CREATE permission from a znode that clients keep refilling.
+                    LockSupport.parkNanos(20_000_000);
+                }
+            }
+        });
         workers.threads.execute(arrival);
         return List.of(
                 () -> shares.stream().allMatch(each -> each.parts().size() == 1),

@@ -1,12 +1,16 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.cli.history.Incident.Loss;
 import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +43,7 @@ public final class DeletionFinder {
         final long[] znodes = new long[rootDepth + 1];
         long lastMillis;
         Zxid last = Zxid.NONE;
-        boolean isRoutine = true;
+        Loss loss = Loss.ROUTINE;
 
         /** The common ancestor of the deleted znodes within the root, or the highest deleted ancestor; null if none was shown. */
         @Nullable
@@ -51,9 +55,9 @@ public final class DeletionFinder {
      *
      * @param isShown whether the change passes the user's filters
      * @param isEphemeral whether the change deletes an ephemeral znode, which a restore would skip
-     * @param isRoutine whether it deletes a znode that applications usually delete themselves; see {@link #isRoutine}
+     * @param loss for a delete, the result of {@link #lossOf}
      */
-    void take(ZnodeChange change, boolean isShown, boolean isEphemeral, boolean isRoutine) {
+    void take(ZnodeChange change, boolean isShown, boolean isEphemeral, Loss loss) {
         TxnHeader header = change.header();
         if (change.operation() == ZnodeChange.Operation.CREATE && isShown && refills(change)) {
             // A consumer that deletes and creates in turn is doing its ordinary work.
@@ -79,9 +83,9 @@ public final class DeletionFinder {
         series.znodes[depth] += isEphemeral ? 0 : 1;
         if (isShown && !isEphemeral) {
             series.path = series.path == null ? change.path() : Incident.commonAncestor(series.path, change.path());
-            series.isRoutine &= isRoutine;
+            series.loss = Collections.max(List.of(series.loss, loss));
         } else if (series.path != null && ZnodeChange.isWithin(series.path, change.path())) {
-            series.isRoutine &= isRoutine;
+            series.loss = Collections.max(List.of(series.loss, loss));
             series.path = change.path();
         }
         for (Iterator<Series> oldest = open.values().iterator(); oldest.hasNext(); ) {
@@ -95,12 +99,16 @@ public final class DeletionFinder {
         open.put(header.clientId(), series);
     }
 
-    /** Whether {@code deleted} is a sequential znode, such as an item of a queue, or a short-lived leaf, such as a receipt. */
-    static boolean isRoutine(Znode deleted, TxnHeader delete) {
-        return ZnodePaths.sequenceOf(deleted.name()) >= 0
-                || (deleted.createdChildren() == 0
-                        && deleted.version() == 0
-                        && delete.timeMillis() - deleted.ctime() <= MAX_PAUSE_MILLIS);
+    /** Applications delete sequential znodes, such as the items of a queue, and short-lived leaves, such as receipts. */
+    static Loss lossOf(Znode deleted, TxnHeader delete) {
+        boolean isShortLived = deleted.createdChildren() == 0
+                && deleted.version() == 0
+                && delete.timeMillis() - deleted.ctime() <= MAX_PAUSE_MILLIS;
+        Bytes data = deleted.data();
+        if (isShortLived || ZnodePaths.sequenceOf(deleted.name()) >= 0) {
+            return Loss.ROUTINE;
+        }
+        return data == null || data.length() == 0 ? Loss.NAMES : Loss.DATA;
     }
 
     /** Whether a session creates a lasting znode in or next to what it has just deleted. */
@@ -135,8 +143,7 @@ public final class DeletionFinder {
             znodes += series.znodes[depth];
         }
         if (first != null) {
-            found.accept(
-                    new Incident(Incident.Kind.DELETION, series.path, first, series.last, znodes, series.isRoutine));
+            found.accept(new Incident(Incident.Kind.DELETION, series.path, first, series.last, znodes, series.loss));
         }
     }
 

@@ -179,7 +179,9 @@ final class HistoryScan implements Archive.Visitor {
                 change,
                 isShown,
                 node == null || node.ephemeralOwner() != 0,
-                node == null || DeletionFinder.isRoutine(node, change.header()));
+                node == null || change.operation() != Operation.DELETE
+                        ? Incident.Loss.ROUTINE
+                        : DeletionFinder.lossOf(node, change.header()));
         if (!isShown) {
             return;
         }

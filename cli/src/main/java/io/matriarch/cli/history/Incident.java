@@ -12,12 +12,24 @@ import io.matriarch.wire.txn.TxnHeader;
  * @param first the first transaction
  * @param last the zxid of the last transaction
  * @param znodes the number of znodes, without ephemeral ones
- * @param isRoutine whether it looks like an application's ordinary work, such as consuming a queue or updating a counter
  */
-record Incident(Kind kind, String path, TxnHeader first, Zxid last, long znodes, boolean isRoutine) {
+record Incident(Kind kind, String path, TxnHeader first, Zxid last, long znodes, Loss loss) {
     enum Kind {
         DELETION,
         OVERWRITE
+    }
+
+    /** How much is lost, in ascending order. */
+    enum Loss {
+        /** Probably nothing: it looks like an application's ordinary work, such as consuming a queue or updating a counter. */
+        ROUTINE,
+        /** Besides that, only znodes without data. */
+        NAMES,
+        DATA
+    }
+
+    boolean isRoutine() {
+        return loss == Loss.ROUTINE;
     }
 
     boolean overlaps(Incident other) {

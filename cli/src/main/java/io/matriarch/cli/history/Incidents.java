@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the few incidents that a summary shows, in constant memory. */
 final class Incidents {
+    /** A deletion of a similar size may be another part of the same mistake. */
+    private static final int CLEANUP_RATIO = 20;
+
     private final Shortlist deletions = new Shortlist(4);
     private final Shortlist overwrites = new Shortlist(2);
     private final Shortlist routineDeletions = new Shortlist(1);
@@ -32,6 +35,7 @@ final class Incidents {
             latest.subList(0, Math.max(0, latest.size() - maxLatest)).clear();
         }
 
+        /** The largest comes first. */
         List<Incident> list() {
             return Stream.concat(Stream.ofNullable(largest), latest.stream())
                     .distinct()
@@ -50,17 +54,26 @@ final class Incidents {
     }
 
     /**
-     * Returns the incidents to show, oldest first. Their commands do not compete: routine work appears only if there is nothing more
-     * unusual, and an overwrite does not appear with a deletion in the same subtree.
+     * Returns the incidents to show, oldest first. Their commands do not compete. Routine work appears only if there is nothing more
+     * unusual. In the subtree of a deletion, overwrites are omitted, and so are the empty znodes that an application has cleaned up.
      */
     List<Incident> shown() {
-        boolean isAllRoutine = deletions.list().isEmpty() && overwrites.list().isEmpty();
-        List<Incident> deleted = deletions.list().isEmpty() ? routineDeletions.list() : deletions.list();
+        List<Incident> unusual = deletions.list();
+        boolean isAllRoutine = unusual.isEmpty() && overwrites.list().isEmpty();
+        Stream<Incident> deleted = unusual.isEmpty()
+                ? routineDeletions.list().stream()
+                : unusual.stream().filter(deletion -> !isCleanup(deletion, unusual.get(0)));
         Stream<Incident> overwritten = (isAllRoutine ? routineOverwrites : overwrites)
-                .list().stream().filter(overwrite -> deletions.list().stream().noneMatch(overwrite::overlaps));
-        return Stream.concat(deleted.stream(), overwritten)
+                .list().stream().filter(overwrite -> unusual.stream().noneMatch(overwrite::overlaps));
+        return Stream.concat(deleted, overwritten)
                 .sorted(Comparator.comparing(each -> each.first().zxid()))
                 .toList();
+    }
+
+    private static boolean isCleanup(Incident deletion, Incident largest) {
+        return deletion.loss() == Incident.Loss.NAMES
+                && deletion.overlaps(largest)
+                && deletion.znodes() * CLEANUP_RATIO <= largest.znodes();
     }
 
     /** Says how many incidents {@link #shown} omits; "" if there are none. */

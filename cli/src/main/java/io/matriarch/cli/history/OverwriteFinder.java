@@ -94,6 +94,6 @@ final class OverwriteFinder {
                 series.first,
                 series.last.zxid(),
                 znodes,
-                series.writes > MAX_WRITES_PER_ZNODE * znodes));
+                series.writes > MAX_WRITES_PER_ZNODE * znodes ? Incident.Loss.ROUTINE : Incident.Loss.DATA));
     }
 }

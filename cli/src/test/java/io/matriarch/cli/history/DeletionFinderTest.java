@@ -51,7 +51,7 @@ class DeletionFinderTest {
                         change,
                         ZnodeChange.isWithin(change.path(), root),
                         step.charAt(1) == '~',
-                        step.matches(".*\\d{10}"));
+                        step.matches(".*\\d{10}") ? Incident.Loss.ROUTINE : Incident.Loss.DATA);
             }
         }
 

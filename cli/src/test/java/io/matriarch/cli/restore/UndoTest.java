@@ -212,6 +212,21 @@ class UndoTest {
     }
 
     @Test
+    void anApplicationsCleanupDoesNotCompeteWithTheDeletion() throws Exception {
+        put(app, "/app/backlog", "");
+        app.delete(offer("/app/backlog", ""), -1);
+        app.delete("/app/backlog", -1);
+        for (int i = 0; i < 40; i++) {
+            offer("/app", "job");
+        }
+        ZKUtil.deleteRecursive(operator, "/app");
+
+        assertThat(history("--summary"))
+                .contains("Deletion of 41 znodes", "1 more")
+                .containsOnlyOnce("matriarch restore");
+    }
+
+    @Test
     void theAclThatDeleteAllGaveABusyQueueIsNotRestored() throws Exception {
         operator.delete(offer("/app", "first"), -1);
         operator.setACL("/app", new ArrayList<>(List.of(new ACL(Perms.ALL & ~Perms.CREATE, Ids.ANYONE_ID_UNSAFE))), -1);
