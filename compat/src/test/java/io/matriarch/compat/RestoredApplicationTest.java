@@ -138,7 +138,7 @@ class RestoredApplicationTest {
                 open(two.candidacy("/app/leader").start()));
         List<Callable<Boolean>> healthy = startViews(one, two, curator);
         workers.awaitProgress();
-        long term = handOver(candidates);
+        long token = handOver(candidates);
         long count = highestCount.get();
 
         CommandRun.of("shell", "--servers", servers, "deleteall", "/app");
@@ -152,7 +152,7 @@ class RestoredApplicationTest {
         for (Callable<Boolean> check : healthy) {
             await("view " + healthy.indexOf(check)).atMost(BOUND).until(check);
         }
-        assertThat(handOver(candidates)).isGreaterThan(term);
+        assertThat(handOver(candidates)).isGreaterThan(token);
         // A deleted lock can have two holders until the first has released it.
         workers.awaitProgress();
         overlaps.set(0);
@@ -205,23 +205,23 @@ class RestoredApplicationTest {
         }
     }
 
-    /** Returns the term of the next leader, after every candidate has rejoined the election. */
+    /** Returns the fencing token of the next leader, after every candidate has rejoined the election. */
     private static long handOver(List<Candidacy> candidates) {
-        long term = -1;
+        long token = -1;
         for (int round = 0; round <= candidates.size(); round++) {
-            long former = term;
+            long former = token;
             Leadership leadership = await("leader")
                     .atMost(BOUND)
                     .until(
                             () -> candidates.stream()
                                     .flatMap(each -> each.leadership().stream())
                                     .findFirst(),
-                            found -> found.isPresent() && found.get().term() > former)
+                            found -> found.isPresent() && found.get().fencingToken() > former)
                     .orElseThrow();
-            term = leadership.term();
+            token = leadership.fencingToken();
             candidates.stream().filter(each -> each.leadership().isPresent()).forEach(Candidacy::resign);
         }
-        return term;
+        return token;
     }
 
     private boolean offer(Offer queue) throws Exception {
