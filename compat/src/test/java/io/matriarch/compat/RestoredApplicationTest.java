@@ -120,8 +120,12 @@ class RestoredApplicationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyRecipeContinues(boolean isZooKeeper) throws Exception {
-        EnsembleProcess ensemble = open(
-                SERVERS.start("application-" + isZooKeeper, List.of(isZooKeeper ? Flavor.APACHE : Flavor.MATRIARCH)));
+        EnsembleProcess ensemble = open(SERVERS.create(
+                "application-" + isZooKeeper,
+                List.of(isZooKeeper ? Flavor.APACHE : Flavor.MATRIARCH),
+                options -> options.withSetting("forceSync", "no")));
+        ensemble.startAll();
+        ensemble.awaitServing(Clients.SERVING_BOUND);
         String servers = ensemble.connectString();
         CuratorFramework curator = open(CuratorFrameworkFactory.newClient(servers, new RetryOneTime(100)));
         curator.start();

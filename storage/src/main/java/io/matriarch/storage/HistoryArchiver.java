@@ -133,7 +133,22 @@ final class HistoryArchiver {
 
     private void keepOrFail(int number, Zxid to, DiscardReason why, String from) throws IOException {
         clear(number);
-        copyAll(number, to, why == DiscardReason.RECOVERY ? Integer.MAX_VALUE : COPIED_SNAPSHOTS);
+        try {
+            // The operator may have meant another restore point, which only the older files hold.
+            copyAll(
+                    number,
+                    to,
+                    why == DiscardReason.RECOVERY || why == DiscardReason.OPERATOR
+                            ? Integer.MAX_VALUE
+                            : COPIED_SNAPSHOTS);
+        } catch (IOException e) {
+            if (why != DiscardReason.OPERATOR) {
+                throw e;
+            }
+            // Without hard links, the disk may have room only for the newest files.
+            clear(number);
+            copyAll(number, to, COPIED_SNAPSHOTS);
+        }
         write(directory(layout.snapshotDirectory(), number), about(number, why, from));
         notices.add(why.line + from + "; a copy is saved in " + places(number) + why.advice
                 + directory(layout.snapshotDirectory(), number) + "/" + ABOUT);
@@ -287,7 +302,7 @@ final class HistoryArchiver {
                 To revert to this copy (the ensemble loses all later writes):
                 1. Stop all servers.
                 2. On each server, move version-2 out of dataDir and dataLogDir.
-                3. On each server, create a new version-2 and copy into it the log.* and snapshot.* files
+                3. On each server, create a new version-2 in both. Copy snapshot.* into that of dataDir, and log.* into that of dataLogDir,
                    from this server's %s
                 4. Start all servers.
 

@@ -56,7 +56,7 @@ final class StandaloneFile {
         }
     }
 
-    private StandaloneMark read(Notices notices) throws IOException {
+    StandaloneMark read(Notices notices) throws IOException {
         String line = file.read();
         if (line == null) {
             return StandaloneMark.NONE;

@@ -1,5 +1,6 @@
 package io.matriarch.storage;
 
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.EnsembleId;
@@ -64,6 +65,13 @@ public final class StoredHistory {
     public static StoredHistory open(FileSystem files, String dataDir, String logDir, Predicate<String> isUsed)
             throws IOException {
         return new StoredHistory(files, dataDir, logDir, isUsed);
+    }
+
+    /** Whether a standalone Matriarch server has written to this dataDir. */
+    public static boolean hasRunStandalone(FileSystem files, String dataDir) throws IOException {
+        StandaloneMark mark =
+                new StandaloneFile(files, new DataDirLayout(files, StorageOptions.in(dataDir))).read(new Notices());
+        return mark.epoch() >= 0 && mark.kind() == StandaloneMark.Kind.STANDALONE;
     }
 
     /** The snapshots, ascending by zxid. */

@@ -45,8 +45,12 @@ final class BackupCatalog {
             written = BackupManifest.read(directory.root());
             manifest = withoutPurged(written);
             retainMillis = settings.retention().periodOf(manifest);
-            manifest =
-                    Retention.apply(with(manifest.ensemble(), manifest.currentMillis(), null, null), clock.getAsLong());
+            boolean isShortened = settings.retention().requestedMillis() != null
+                    && (written.retainMillis() == BackupManifest.NO_RETENTION || retainMillis < written.retainMillis());
+            manifest = with(manifest.ensemble(), manifest.currentMillis(), null, null);
+            manifest = isShortened
+                    ? Retention.apply(manifest, clock.getAsLong(), Long.MAX_VALUE)
+                    : Retention.apply(manifest, clock.getAsLong());
             BackupFiles.requireAll(directory.root(), manifest);
         } catch (AccessDeniedException e) {
             throw e;
@@ -117,6 +121,8 @@ final class BackupCatalog {
         directory.writeManifest(next);
         if (written.retainMillis() != BackupManifest.NO_RETENTION && written.retainMillis() != next.retainMillis()) {
             report.retentionChanged(written.retainMillis(), next.retainMillis());
+        } else if (written.retainMillis() != next.retainMillis()) {
+            report.retention(next.retainMillis());
         }
         if (!written.snapshots().isEmpty()
                 && next.snapshots()

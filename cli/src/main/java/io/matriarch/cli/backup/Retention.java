@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record Retention(@Nullable Long requestedMillis, boolean isRoutine) {
     static final long GRACE_MILLIS = 3_600_000;
     static final long DEFAULT_MILLIS = 7 * 24 * 3_600_000L;
+    private static final long MIN_COUNTED_GAP_MILLIS = 2 * 24 * 3_600_000L;
 
     /** Returns the period for {@code manifest}, or {@link BackupManifest#NO_RETENTION} if the default might be too short for it. */
     long periodOf(BackupManifest manifest) {
@@ -39,16 +40,30 @@ record Retention(@Nullable Long requestedMillis, boolean isRoutine) {
      * period ends when the backup was last current, so a backup that has lost its ensemble does not shrink.
      */
     static BackupManifest apply(BackupManifest manifest, long nowMillis) {
+        return apply(manifest, nowMillis, Math.max(MIN_COUNTED_GAP_MILLIS, manifest.retainMillis() / 2));
+    }
+
+    /**
+     * As {@link #apply(BackupManifest, long)}. The backup may share its clock with the leader, so one jump must not count as a whole period.
+     *
+     * @param maxGapMillis the most that the time between two snapshots counts
+     */
+    static BackupManifest apply(BackupManifest manifest, long nowMillis, long maxGapMillis) {
         Map<String, Long> expired = new HashMap<>(manifest.expired());
         expired.values().removeIf(sinceMillis -> Math.abs(nowMillis - sinceMillis) >= GRACE_MILLIS);
         BackupManifest cleaned = manifest.withFiles(manifest.snapshots(), manifest.logs(), expired);
         if (manifest.retainMillis() == BackupManifest.NO_RETENTION) {
             return cleaned;
         }
+        long laterMillis = Math.min(nowMillis, manifest.currentMillis());
+        long countedMillis = 0;
         for (int i = manifest.snapshots().size() - 1; i > 0; i--) {
             Snapshot snapshot = manifest.snapshots().get(i);
-            if (Math.min(nowMillis, manifest.currentMillis()) - snapshot.takenMillis() >= manifest.retainMillis()
-                    && ageByServers(manifest, snapshot) >= manifest.retainMillis()) {
+            countedMillis += Math.max(-maxGapMillis, Math.min(maxGapMillis, laterMillis - snapshot.takenMillis()));
+            laterMillis = snapshot.takenMillis();
+            long ageMillis =
+                    Math.min(countedMillis, Math.min(nowMillis, manifest.currentMillis()) - snapshot.takenMillis());
+            if (Math.min(ageMillis, ageByServers(manifest, snapshot)) >= manifest.retainMillis()) {
                 return startingAt(cleaned, i, nowMillis);
             }
         }

@@ -23,6 +23,8 @@ public final class DeletionFinder {
     /** A longer pause ends a series. This is long enough for a leader election in the middle of a deleteall. */
     public static final long MAX_PAUSE_MILLIS = 10_000;
 
+    private static final int MAX_ROUTINE_BULK = 10;
+
     private final String root;
     private final int rootDepth;
 
@@ -44,6 +46,12 @@ public final class DeletionFinder {
         long lastMillis;
         Zxid last = Zxid.NONE;
         Loss loss = Loss.ROUTINE;
+
+        /** The deletes of short-lived named znodes, and those that followed another without a request in between. */
+        long named;
+
+        long blind;
+        int lastCxid;
 
         /** The common ancestor of the deleted znodes within the root, or the highest deleted ancestor; null if none was shown. */
         @Nullable
@@ -76,6 +84,11 @@ public final class DeletionFinder {
         }
         series.lastMillis = header.timeMillis();
         series.last = header.zxid();
+        if (isShown && !isEphemeral) {
+            series.named += ZnodePaths.sequenceOf(change.path()) < 0 ? 1 : 0;
+            series.blind += header.cxid() - series.lastCxid <= 1 ? 1 : 0;
+        }
+        series.lastCxid = header.cxid();
         int depth = sharedDepth(change.path(), root);
         if (series.first[depth] == null) {
             series.first[depth] = header;
@@ -143,7 +156,11 @@ public final class DeletionFinder {
             znodes += series.znodes[depth];
         }
         if (first != null) {
-            found.accept(new Incident(Incident.Kind.DELETION, series.path, first, series.last, znodes, series.loss));
+            // A consumer reads each item before it deletes it. An interrupted deleteall has not reached the parent.
+            boolean isBulk =
+                    series.named > MAX_ROUTINE_BULK || (series.blind > MAX_ROUTINE_BULK && series.blind * 2 > znodes);
+            found.accept(new Incident(
+                    Incident.Kind.DELETION, series.path, first, series.last, znodes, isBulk ? Loss.DATA : series.loss));
         }
     }
 

@@ -14,6 +14,8 @@ import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.internal.log.LogText;
 import io.matriarch.server.internal.sessionrecord.SessionRecordFiles;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.StoredHistory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
@@ -107,7 +109,9 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(names = "--summary", description = "Print only the deletions and overwrites, not each change.")
     private boolean isSummary;
 
-    @Option(names = "--all", description = "List every change on a terminal too, not only the latest 20.")
+    @Option(
+            names = "--all",
+            description = "Also summarize what looks like ordinary work, and list every change on a terminal too.")
     private boolean listsAll;
 
     @Option(names = "--diff", description = "Show the changed data and ACLs.")
@@ -183,7 +187,7 @@ public final class HistoryCommand implements Callable<Integer> {
         } catch (ArchiveException e) {
             damage = e; // The incidents before the damage can still be undone.
         }
-        String servers = servers(first);
+        String servers = servers(archive, first);
         boolean isAnyUnknown = first.unknownClients() > 0
                 || first.incidents().shown().stream().anyMatch(incident -> clients.of(incident.first()) == null);
         if (isAnyUnknown && servers != null && clientSources.isEmpty()) {
@@ -217,11 +221,16 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     /** A zoo.cfg is preferred to the stored configuration, which a copy may have from other servers. */
-    private @Nullable String servers(HistoryScan scan) {
+    private @Nullable String servers(Archive archive, HistoryScan scan) throws IOException {
         if (connection.hasServers()) {
             return connection.connectString();
         } else if (!ConfigArgument.isConfig(source)) {
-            return RestoreSuggestion.serversIn(scan.configuration());
+            // A server without a myid, or one that has run standalone, is not one of the members that its data lists.
+            Path dataDir = dataDir(source);
+            boolean isOfMember = archive.isBackup()
+                    || (Files.exists(dataDir.resolve("myid"))
+                            && !StoredHistory.hasRunStandalone(new RealFileSystem(), dataDir.toString()));
+            return isOfMember ? RestoreSuggestion.serversIn(scan.configuration()) : null;
         }
         List<Address> configured = ConfigArgument.clientAddresses(source);
         return configured.isEmpty()
@@ -267,13 +276,13 @@ public final class HistoryCommand implements Callable<Integer> {
                 logDir,
                 servers == null ? null : servers.replaceFirst("/.*", ""),
                 connection.client().arguments());
-        List<Incident> shown = incidents.shown();
+        List<Incident> shown = listsAll || isJson ? incidents.all() : incidents.shown();
         shown.forEach(incident -> printer.incident(incident, clients.of(incident.first()), restore.command(incident)));
         if (!shown.isEmpty() && servers == null) {
             note("replace " + RestoreSuggestion.PLACEHOLDER + " with the connect string, or pass it with --servers.");
         }
-        if (!incidents.describeOmitted().isEmpty()) {
-            note(incidents.describeOmitted());
+        if (!incidents.describeOmitted(shown).isEmpty()) {
+            note(incidents.describeOmitted(shown));
         }
         if (isSummary && shown.isEmpty()) {
             note("nothing was deleted or overwritten in this period.");

@@ -72,6 +72,7 @@ final class HistoryJson implements HistoryPrinter {
                         incident.kind() == Incident.Kind.DELETION ? "deletion" : "overwrite", incident.first(), client)
                 .put("path", incident.path())
                 .put("znodes", incident.znodes())
+                .put("routine", incident.isRoutine())
                 .put("lastZxid", incident.last().toString())
                 .put("restoreCommand", command));
     }

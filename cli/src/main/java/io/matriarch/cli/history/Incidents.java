@@ -1,5 +1,6 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.server.internal.log.LogText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,15 +77,28 @@ final class Incidents {
                 && deletion.znodes() * CLEANUP_RATIO <= largest.znodes();
     }
 
-    /** Says how many incidents {@link #shown} omits; "" if there are none. */
-    String describeOmitted() {
-        List<Incident> shown = shown();
+    /** Returns the shortlists without regard to competing commands, oldest first. */
+    List<Incident> all() {
+        return Stream.of(deletions, overwrites, routineDeletions, routineOverwrites)
+                .flatMap(shortlist -> shortlist.list().stream())
+                .sorted(Comparator.comparing(each -> each.first().zxid()))
+                .toList();
+    }
+
+    /** Says how many incidents are not among {@code shown}, and names the largest such deletion; "" if there are none. */
+    String describeOmitted(List<Incident> shown) {
         long omitted = total - shown.size();
         long omittedRoutine =
                 routine - shown.stream().filter(Incident::isRoutine).count();
+        String largest = all().stream()
+                .filter(each -> each.kind() == Incident.Kind.DELETION && !shown.contains(each) && each.znodes() > 1)
+                .max(Comparator.comparingLong(Incident::znodes))
+                .map(each -> " One deleted " + each.znodes() + " znodes in " + LogText.escape(each.path()) + ".")
+                .orElse("");
         return omitted == 0
                 ? ""
-                : omitted + " more deletions or overwrites are not shown, of which " + omittedRoutine
-                        + " look like ordinary work. To see them, narrow PATH, --since or --until.";
+                : "further deletions or overwrites that are not shown: " + omitted + "; of these, " + omittedRoutine
+                        + " may be ordinary work." + largest
+                        + " To see more, add --all, or narrow PATH, --since or --until.";
     }
 }

@@ -50,7 +50,10 @@ record RestoreSuggestion(
                     String host = client.host().matches("[0.:]+")
                             ? member.addresses().get(0).host()
                             : client.host();
-                    addresses.add(new HostPort(host, client.port()).toString());
+                    // A server may list itself with a wildcard, which would name the operator's machine.
+                    if (!host.matches("[0.:]+")) {
+                        addresses.add(new HostPort(host, client.port()).toString());
+                    }
                 }
             }
         } catch (MalformedException e) {

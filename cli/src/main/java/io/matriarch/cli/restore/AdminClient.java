@@ -149,7 +149,7 @@ final class AdminClient {
                         "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions.";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
-                        "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Add --ignore-rate-limit, or try again later.";
+                        "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later, or add --ignore-rate-limit, which a leader of the first release does not support.";
                     case 503 -> "Check admin.snapshot.enabled and admin.restore.enabled, or restore with --data-dir.";
                     case 507 -> "Free space in the leader's dataDir.";
                     default -> "See the leader's log.";

@@ -91,7 +91,7 @@ final class EnsembleRestore {
             Path snapshot = prepare(tree, epoch, upload);
             save(saved);
             output.enter(
-                    "The leader may still replace the whole database. Run 'matriarch ensemble status', and repeat the command if"
+                    "The leader has replaced the whole database, or may still do so. Run 'matriarch ensemble status', and repeat the command if"
                             + " the zxid is still in the old epoch. " + undo);
             upload(snapshot);
         } finally {
@@ -148,7 +148,7 @@ final class EnsembleRestore {
                             + ": " + e.getMessage(),
                     e);
         }
-        output.line("Saved the current database in " + saved + ".");
+        output.line("Saved the current database in " + saved + ". It is removed if the leader refuses the restore.");
     }
 
     private void note(SnapshotPiece piece) {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.data.Stat;
@@ -33,6 +34,7 @@ enum Kinship {
     OTHER_ID;
 
     private static final int HEX = 16;
+    private static final long MAX_ELECTIONS = 100_000;
 
     /** Matches the JSON of a member and the text of a standalone server. */
     private static final Pattern ID = Pattern.compile("ensembleId\"?: ?\"?([0-9a-f]{16})");
@@ -41,20 +43,31 @@ enum Kinship {
     private static final long CLOCK_SKEW_MILLIS = 60_000;
 
     /** Compares the ensemble IDs, which only Matriarch servers have, and the top-level znodes. */
-    static Kinship of(Archive archive, DataTree saved, LiveEnsemble live) throws IOException, InterruptedException {
+    static Kinship of(Archive archive, DataTree saved, LiveEnsemble live, RestoreOutput output)
+            throws IOException, InterruptedException {
         EnsembleId savedId = archive.ensemble();
         live.synced();
-        EnsembleId liveId = idOf(live);
-        if (savedId.isKnown() && savedId.equals(liveId)) {
-            return SAME;
-        } else if (savedId.conflictsWith(liveId)) {
+        EnsembleId liveId = idOf(live, savedId.isKnown() ? output::warn : warning -> {});
+        if (savedId.conflictsWith(liveId)) {
             return OTHER_ID;
+        } else if (!archive.isBackup() && isAhead(saved, live)) {
+            return FOREIGN;
+        } else if (savedId.isKnown() && savedId.equals(liveId)) {
+            return SAME;
         }
         // No history loses the marker of a restore, except through a later one.
         Zxid marker = RestoredTree.marker(saved);
         Stat reserved = live.tree().stats(List.of(ZnodePaths.RESERVED)).get(ZnodePaths.RESERVED);
         if (marker.isOfRestored() && reserved != null && reserved.getMzxid() < marker.value()) {
             return FOREIGN;
+        }
+        // Only a restore or recovery that creates another ID takes its epoch from the clock.
+        Zxid liveMarker = new Zxid(reserved == null ? 0 : reserved.getMzxid());
+        if (savedId.isKnown()
+                && !liveId.isKnown()
+                && liveMarker.isOfRestored()
+                && liveMarker.epoch() > archive.highestEpoch() + MAX_ELECTIONS) {
+            return OTHER_ID;
         }
         LiveZnode root = Objects.requireNonNullElse(live.tree().read(ZnodePaths.ROOT, true), LiveZnode.UNREADABLE);
         List<String> paths = root.children().stream()
@@ -105,16 +118,31 @@ enum Kinship {
                 .orElse(0);
     }
 
-    private static EnsembleId idOf(LiveEnsemble live) {
+    /** A copy of a data directory keeps its ID, but a server that runs on it begins an epoch that the original has not reached. */
+    private static boolean isAhead(DataTree saved, LiveEnsemble live) {
+        return !saved.lastApplied().isOfRestored()
+                && live.lastZxid()
+                        .filter(zxid -> zxid.epoch() < saved.lastApplied().epoch())
+                        .isPresent();
+    }
+
+    private static EnsembleId idOf(LiveEnsemble live, Consumer<String> warnings) {
+        boolean isDenied = false;
         for (Address server : live.servers()) {
             try {
                 Matcher id = ID.matcher(FourLetterWord.ask(live.quickNetwork(), server, "peer"));
                 if (id.find()) {
                     return new EnsembleId(Long.parseUnsignedLong(id.group(1), HEX));
                 }
+            } catch (FourLetterWord.NotAllowedException e) {
+                isDenied = true;
             } catch (IOException e) {
-                // The server is down or a ZooKeeper server.
+                // The server is down.
             }
+        }
+        if (isDenied) {
+            warnings.accept("The ensemble IDs cannot be compared: " + live
+                    + " runs ZooKeeper, or 'peer' is not in its 4lw.commands.whitelist.");
         }
         return EnsembleId.NONE;
     }

@@ -5,8 +5,12 @@ import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.subtree.LiveTree;
+import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +54,23 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
     /** The settings for four-letter words, whose timeout need not outlast an election. */
     Network quickNetwork() {
         return new Network(null, Math.min(network.timeoutMillis(), WORD_TIMEOUT_MILLIS), network.access());
+    }
+
+    /** Returns the highest zxid that a server reports; empty if none does. */
+    Optional<Zxid> lastZxid() {
+        return lastZxid(quickNetwork(), servers);
+    }
+
+    static Optional<Zxid> lastZxid(Network network, List<Address> addresses) {
+        List<Zxid> reported = new ArrayList<>();
+        for (Address server : addresses) {
+            try {
+                reported.add(LeaderLocator.zxidOf(network, server));
+            } catch (IOException e) {
+                // Another server may respond.
+            }
+        }
+        return reported.stream().max(Comparator.naturalOrder());
     }
 
     LiveTree tree() {

@@ -4,6 +4,8 @@ import io.matriarch.cli.subtree.SubtreePlan;
 
 /** Prints a subtree plan. */
 final class PlanText {
+    private static final long COSTLY_STEPS = 100_000;
+
     private PlanText() {}
 
     static void printChanges(SubtreePlan plan, RestoreOutput output) {
@@ -13,6 +15,13 @@ final class PlanText {
         output.list("Overwrite the ACL of", plan.aclChanges);
         output.list("Delete", plan.deletes);
         output.list("Advance the sequence counter of", plan.counters);
+        if (plan.counterSteps() > COSTLY_STEPS) {
+            output.warn("The counters take " + plan.counterSteps()
+                    + " steps. Each adds about 200 bytes to the servers' logs. --counters none skips them.");
+        }
+        output.list(
+                "Keep, written again after the overwrite; to restore them too, omit --overwritten-until",
+                plan.keptLater);
         output.list(
                 "Finish the ACL that an interrupted run left on",
                 plan.finalAcls.stream().filter(change -> change.czxid() != 0).toList());
@@ -20,7 +29,10 @@ final class PlanText {
         output.list("Keep, created since then; --delete-extra deletes them", plan.keptExtra);
         output.list("Exist, but cannot be compared without the READ permission; see --auth", plan.unreadable);
         output.line("Unchanged znodes: " + plan.unchanged + "."
-                + (plan.ephemerals == 0 ? "" : " Skipped ephemeral znodes: " + plan.ephemerals + "."));
+                + (plan.ephemerals == 0 ? "" : " Skipped ephemeral znodes: " + plan.ephemerals + ".")
+                + (plan.delivered == 0
+                        ? ""
+                        : " Skipped items that an earlier run has restored: " + plan.delivered + "."));
     }
 
     static void printWarnings(SubtreePlan plan, RestoreOutput output) {

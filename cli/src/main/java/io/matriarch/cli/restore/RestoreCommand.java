@@ -9,15 +9,16 @@ import io.matriarch.cli.archive.RestorePoint;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.subtree.SparseTree;
+import io.matriarch.cli.subtree.LiveZnode;
+import io.matriarch.cli.subtree.MaskedAcls;
 import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
-import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -172,9 +174,13 @@ public final class RestoreCommand implements Callable<Integer> {
             } else {
                 // The scan builds a tree of its own, so this one is dropped first.
                 loadChecked(archive, point, live, quotas, output);
-                SparseTree found = UndoScan.read(
-                        archive, point.zxid(), archive.resolve(until, true).zxid(), path, options.undoesDeletes());
-                source = SubtreeSource.ofUndo(archive, point.zxid(), found, path, target);
+                source = SubtreeSource.ofUndo(
+                        archive,
+                        point.zxid(),
+                        archive.resolve(until, true).zxid(),
+                        options.undoesDeletes(),
+                        path,
+                        target);
             }
             new SubtreeRestore(live, options, output).run(source, path.equals(target) ? quotas : Map.of());
         }
@@ -193,7 +199,8 @@ public final class RestoreCommand implements Callable<Integer> {
             Archive archive, RestorePoint point, DataTree tree, LiveEnsemble live, RestoreOutput output)
             throws IOException, InterruptedException {
         live.connect(output);
-        Kinship kinship = Kinship.of(archive, tree, live);
+        Kinship kinship = Kinship.of(archive, tree, live, output);
+        kinship = kinship == Kinship.UNKNOWN && hasLoggedOwnSession(archive, live) ? Kinship.SAME : kinship;
         if ((kinship == Kinship.FOREIGN || kinship == Kinship.OTHER_ID) && !options.allowsForeign) {
             throw new RestoreException(archive + " is from another ensemble or history than " + live + ": "
                     + (kinship == Kinship.FOREIGN
@@ -210,21 +217,28 @@ public final class RestoreCommand implements Callable<Integer> {
         return kinship;
     }
 
+    /** Whether the source is a running server of the ensemble, which has logged this command's session since it was opened. */
+    private boolean hasLoggedOwnSession(Archive archive, LiveEnsemble live) throws IOException, InterruptedException {
+        long session = live.client().getSessionId();
+        boolean[] isFound = {false};
+        if (!archive.isBackup()) {
+            Archive.open(options.from, options.logDir)
+                    .read(
+                            archive.ranges().get(archive.ranges().size() - 1).last(),
+                            txn -> isFound[0] |= txn.header().clientId() == session);
+        }
+        return isFound[0];
+    }
+
     /** A server of the source's ensemble that has applied a later zxid of the same epoch has applied the restore point too. */
     private static void warnIfUncommitted(
             RestorePoint point, Network network, List<Address> servers, RestoreOutput output) {
-        if (!point.mayBeUncommitted()) {
+        if (!point.mayBeUncommitted()
+                || LiveEnsemble.lastZxid(network, servers)
+                        .filter(applied -> applied.epoch() == point.zxid().epoch()
+                                && !point.zxid().isAfter(applied))
+                        .isPresent()) {
             return;
-        }
-        for (Address server : servers) {
-            try {
-                Zxid applied = LeaderLocator.zxidOf(network, server);
-                if (applied.epoch() == point.zxid().epoch() && !point.zxid().isAfter(applied)) {
-                    return;
-                }
-            } catch (IOException e) {
-                // Another server may respond.
-            }
         }
         output.warn(point.zxid()
                 + " is near the end of this server's log, and no running server confirms it. If the server stopped or lost"
@@ -287,6 +301,13 @@ public final class RestoreCommand implements Callable<Integer> {
                 "Replace the database at zxid " + leader.zxid() + " with one of " + tree.nodeCount()
                         + " znodes, through " + leader.admin()
                         + ". All sessions expire, and their ephemeral znodes are deleted. Versions and sequence counters go back.");
+        LiveZnode root = Objects.requireNonNullElse(live.tree().read(ZnodePaths.ROOT, false), LiveZnode.UNREADABLE);
+        if (!MaskedAcls.isSame(
+                root.acl(),
+                TreeZnode.of(Objects.requireNonNull(tree.find(ZnodePaths.ROOT))).acl())) {
+            output.warn(
+                    "The restored ACL of / may differ. An undo then needs the superuser, or an identity that the restored ACL names.");
+        }
         if (options.skipsWait) {
             output.line(
                     "With --no-wait, a new leader or lock holder can start while the lease of the old one is valid.");

@@ -102,6 +102,11 @@ final class RestoreOptions {
     private @Nullable Moment overwrittenUntil;
 
     @Option(
+            names = "--renumber",
+            description = "Give a numbered znode a new sequence number if a newer znode has its name.")
+    boolean renumbers;
+
+    @Option(
             names = "--counters",
             paramLabel = "auto|all|none",
             converter = CountersConverter.class,
@@ -225,7 +230,7 @@ final class RestoreOptions {
 
     private void validateSubtree() {
         ParseResult given = spec.commandLine().getParseResult();
-        for (String option : List.of("--deleted-until", "--overwritten-until", "--counters")) {
+        for (String option : List.of("--deleted-until", "--overwritten-until", "--renumber", "--counters")) {
             require(path != null || !given.hasMatchedOption(option), option + " needs --path");
         }
         require(undoneUntil() == null || before != null, "--deleted-until and --overwritten-until need --before");

@@ -78,10 +78,11 @@ final class SubtreeRestore {
             throw new RestoreException("The parent " + parent + " of the target does not exist. Create it first.");
         }
         SubtreePlan plan;
-        PlanPolicy policy;
         try (SavedCopy copy = new SavedCopy(options.saveDir(), target)) {
-            policy = new PlanPolicy(
+            PlanPolicy policy = new PlanPolicy(
                     options.overwrites,
+                    source.overwritesUpTo(),
+                    options.renumbers,
                     options.extras(),
                     options.counters,
                     source.later(),
@@ -96,7 +97,7 @@ final class SubtreeRestore {
             }
         }
         if (options.isConfirmed) {
-            execute(plan, new PlanExecutor(live.tree(), plan, policy, acls, output.progress()));
+            execute(plan, new PlanExecutor(live.tree(), plan, acls, output.progress()));
         } else {
             output.list("Cannot be restored", plan.problems);
         }
@@ -167,7 +168,8 @@ final class SubtreeRestore {
     /** Prints how a restore of the whole database would change the znodes. */
     static void previewDatabase(DataTree tree, LiveEnsemble live, RestoreOutput output)
             throws IOException, InterruptedException {
-        PlanPolicy policy = new PlanPolicy(true, PlanPolicy.Extras.DELETE, PlanPolicy.Counters.NONE, null, false, null);
+        PlanPolicy policy = new PlanPolicy(
+                true, Long.MAX_VALUE, false, PlanPolicy.Extras.DELETE, PlanPolicy.Counters.NONE, null, false, null);
         PlanText.printChanges(
                 new SubtreePlanner(live.tree(), policy, aclsOf(live.network().access()), output.progress())
                         .plan(TreeZnode.leadingTo(tree, ZnodePaths.ROOT, Map.of()), ZnodePaths.ROOT),

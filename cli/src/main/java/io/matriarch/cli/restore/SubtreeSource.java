@@ -22,8 +22,10 @@ import java.util.Objects;
  * @param at the path in the ensemble at which {@code root} is written
  * @param later what the log says about znodes that clients have created again
  * @param missed the znodes that were written during the deletion that follows the restore point, and are not restored
+ * @param overwritesUpTo the highest mzxid of a znode that may be overwritten
  */
-record SubtreeSource(SourceZnode root, String at, PlanPolicy.Recreated later, List<String> missed) {
+record SubtreeSource(
+        SourceZnode root, String at, PlanPolicy.Recreated later, List<String> missed, long overwritesUpTo) {
     /** Selects the subtree at {@code path} as {@code tree} has it. */
     static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target) throws IOException {
         Znode znode = tree.find(path);
@@ -45,22 +47,35 @@ record SubtreeSource(SourceZnode root, String at, PlanPolicy.Recreated later, Li
                         && tree.find(other) != null,
                 (parent, counter) -> sequences.merge(Objects.requireNonNull(tree.find(parent)), counter, Math::max));
         return new SubtreeSource(
-                TreeZnode.leadingTo(tree, path, sequences), ZnodePaths.ROOT, later, later.writtenDuringDeletion());
+                TreeZnode.leadingTo(tree, path, sequences),
+                ZnodePaths.ROOT,
+                later,
+                later.writtenDuringDeletion(),
+                Long.MAX_VALUE);
     }
 
-    /** Selects the znodes that an {@link UndoScan} has found below {@code path}. */
-    static SubtreeSource ofUndo(Archive archive, Zxid point, SparseTree found, String path, String target)
+    /** Selects the znodes below {@code path} that one session deleted or overwrote after {@code point} until {@code last}. */
+    static SubtreeSource ofUndo(Archive archive, Zxid point, Zxid last, boolean isOfDeletes, String path, String target)
             throws IOException {
+        SparseTree found = UndoScan.read(archive, point, last, path, isOfDeletes);
         if (!target.equals(path)) {
             return moved(found.at(path), target);
         }
         LaterHistory later = new LaterHistory(
                 archive, point, path, other -> found.find(other) != null, (parent, counter) -> found.at(parent)
                         .raiseSequence(counter));
-        return new SubtreeSource(found.at(ZnodePaths.ROOT), ZnodePaths.ROOT, later, List.of());
+        if (isOfDeletes) {
+            archive.read(last, new EarlierRuns(found)::take);
+        }
+        return new SubtreeSource(
+                found.at(ZnodePaths.ROOT),
+                ZnodePaths.ROOT,
+                later,
+                List.of(),
+                isOfDeletes ? Long.MAX_VALUE : last.value());
     }
 
     private static SubtreeSource moved(SourceZnode root, String target) {
-        return new SubtreeSource(root, target, (path, czxid) -> PlanPolicy.Lifetime.UNKNOWN, List.of());
+        return new SubtreeSource(root, target, (path, czxid) -> PlanPolicy.Lifetime.UNKNOWN, List.of(), Long.MAX_VALUE);
     }
 }

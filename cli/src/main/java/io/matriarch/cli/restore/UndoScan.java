@@ -87,6 +87,13 @@ final class UndoScan implements Archive.Visitor {
                     znode != null && znode.ephemeralOwner() == 0 && !ZnodePaths.isReserved(change.path());
             if (znode != null && isRestorable && isOwn && ZnodeChange.isWithin(change.path(), root)) {
                 take(change, znode, before);
+            } else if (!isOfDeletes
+                    && !isOwn
+                    && found.find(change.path()) != null
+                    && found.at(change.path()).role() == Role.RESTORED
+                    && znode != null) {
+                // Another client has written the znode since, and that write stays.
+                found.at(change.path()).set(Role.ANCESTOR, TreeZnode.of(znode).content());
             }
         });
         return true;

@@ -19,6 +19,9 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code import} command: creates the znodes of a subtree file. */
 final class Import implements Verb {
+    /** Numbered names need not be sequential, so an import spends only this much on counters unless it is told to. */
+    private static final long MAX_COUNTER_STEPS = 10_000;
+
     @Option(names = "-n")
     private boolean isDryRun;
 
@@ -27,6 +30,9 @@ final class Import implements Verb {
 
     @Option(names = "-k")
     private boolean keeps;
+
+    @Option(names = "-s")
+    private boolean advancesAllCounters;
 
     @Option(names = "-a", paramLabel = "ACL")
     private @Nullable String acl;
@@ -60,7 +66,7 @@ final class Import implements Verb {
                             : keeps ? Importer.OnDifference.KEEP : Importer.OnDifference.FAIL,
                     progress);
             SubtreePlan plan = importer.plan();
-            String remark = isDryRun ? "" : apply(importer, plan);
+            String remark = limitCounters(plan) + (isDryRun ? "" : apply(importer, plan));
             progress.clear();
             print(shell.screen(), source.target(), plan);
             remark.lines().map(shell.screen()::safe).forEach(shell.screen()::remark);
@@ -73,6 +79,19 @@ final class Import implements Verb {
         } finally {
             progress.clear();
         }
+    }
+
+    /** Returns a line for the user if the counters are skipped, and otherwise "". */
+    private String limitCounters(SubtreePlan plan) {
+        if (advancesAllCounters || plan.counterSteps() <= MAX_COUNTER_STEPS) {
+            return "";
+        }
+        String remark = "Sequence counters stay behind the imported names, as in "
+                + plan.counters.get(0).path() + ", so a sequential create can"
+                + " collide with one. -s advances them in " + plan.counterSteps()
+                + " steps, each of which adds about 200 bytes to the servers' logs.\n";
+        plan.counters.clear();
+        return remark;
     }
 
     private static String apply(Importer importer, SubtreePlan plan) throws ShellException, IOException {

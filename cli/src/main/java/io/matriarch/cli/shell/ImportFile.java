@@ -1,7 +1,6 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.subtree.MaskedAcls;
-import io.matriarch.cli.subtree.PlanPolicy;
 import io.matriarch.cli.subtree.SavedZnode;
 import io.matriarch.cli.subtree.SourceZnode;
 import io.matriarch.cli.subtree.SparseTree;
@@ -88,10 +87,10 @@ final class ImportFile {
                                 znode.mode(),
                                 znode.ttlMillis(),
                                 0));
-        // The file has no counters. A higher number is more likely a timestamp or an id.
+        // The file has no counters. A number beyond any counter is a timestamp or an id.
         long number = ZnodePaths.sequenceOf(path);
         SparseTree.Node parent = tree.at(ZnodePaths.parent(path));
-        if (number < PlanPolicy.Counters.MAX_STEPS && parent.role() == SourceZnode.Role.RESTORED) {
+        if (number < Integer.MAX_VALUE && parent.role() == SourceZnode.Role.RESTORED) {
             parent.raiseSequence(number + 1);
         }
     }

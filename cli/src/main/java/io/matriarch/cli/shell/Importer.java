@@ -53,6 +53,8 @@ final class Importer implements LiveTree.Session {
         this.progress = progress;
         this.policy = new PlanPolicy(
                 onDifference == OnDifference.OVERWRITE,
+                Long.MAX_VALUE,
+                false,
                 PlanPolicy.Extras.IGNORE,
                 PlanPolicy.Counters.ALL,
                 null,
@@ -119,7 +121,7 @@ final class Importer implements LiveTree.Session {
 
     /** Writes the difference. Returns a remark about the sequence counters that stay behind, or "". */
     String apply(SubtreePlan plan) throws IOException, InterruptedException {
-        PlanExecutor executor = new PlanExecutor(new LiveTree(this), plan, policy, acls, progress);
+        PlanExecutor executor = new PlanExecutor(new LiveTree(this), plan, acls, progress);
         List<Problem> problems = executor.run();
         if (!problems.isEmpty()) {
             throw new SubtreeException(problems.get(0).code(), examples(problems, "\n"));

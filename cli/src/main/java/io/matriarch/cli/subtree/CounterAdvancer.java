@@ -22,11 +22,13 @@ import org.apache.zookeeper.data.Stat;
  * Advances sequence counters. A counter is the number of children ever created, and no request sets it. Each step therefore creates and
  * deletes a child within one transaction, so that no client can read that child. This works on ZooKeeper too.
  */
-final class CounterAdvancer {
+public final class CounterAdvancer {
     /** The permissions that the caller needs on the parent. */
     static final int PERMISSIONS = Perms.CREATE | Perms.DELETE | Perms.READ;
 
-    private static final String CHILD = "matriarch-counter-step";
+    /** The name of the child that each step creates and deletes. */
+    public static final String CHILD = "matriarch-counter-step";
+
     private static final int MAX_STEPS = 500;
     private static final int STEP_BYTES = 128;
 
@@ -65,7 +67,7 @@ final class CounterAdvancer {
             if (stat == null && live.read(counter.path(), false) != null) {
                 fail(counter, Code.NOAUTH);
             } else if (stat != null && LiveZnode.nextSequence(stat) < counter.to()) {
-                behind.add(new Counter(counter.path(), LiveZnode.nextSequence(stat), counter.to()));
+                behind.add(new Counter(counter.path(), LiveZnode.nextSequence(stat), counter.to(), 0));
             }
         }
         return behind;

@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the sequential znodes whose names newer znodes have taken. That happens when producers create a deleted queue again, because its
- * counter then starts at 0. Such an item gets a new number, unless an earlier run has already given it one.
+ * counter then starts at 0. Such an item gets a new number, unless an earlier run has given it one.
  */
 final class DisplacedItems {
     private final Map<String, List<Change>> byParent = new LinkedHashMap<>();
@@ -27,13 +28,58 @@ final class DisplacedItems {
     /** For each parent, the lowest number that a renumbered item can have. Lower ones belong to items of the source. */
     private final Map<String, Long> firstNewNumber = new HashMap<>();
 
-    /** Whether {@code saved} is a leaf that a sequential create can have made. */
+    private final Map<String, Numbering> numberings = new HashMap<>();
+    private final boolean renumbersAmbiguous;
+
+    /** The origin of the numbers in the names of a znode's children. Neither the tree nor the log records a create's sequential flag. */
+    enum Numbering {
+        /** The counter cannot have issued them. */
+        CHOSEN,
+        /** They count from 0 without a gap, as both an unconsumed queue and numbered shards do. */
+        AMBIGUOUS,
+        /** The counter can have issued them, and some are gone. */
+        SEQUENTIAL
+    }
+
+    DisplacedItems(boolean renumbersAmbiguous) {
+        this.renumbersAmbiguous = renumbersAmbiguous;
+    }
+
+    /** Whether {@code saved} is a leaf with a number. */
     static boolean isItem(SourceZnode saved) {
-        long number = ZnodePaths.sequenceOf(saved.name());
-        return number >= 0
-                && number <= Integer.MAX_VALUE
+        return ZnodePaths.sequenceOf(saved.name()) >= 0
                 && saved.role() == SourceZnode.Role.RESTORED
                 && saved.children().isEmpty();
+    }
+
+    /** Examines the names of a znode's children before they are compared. */
+    void noteParent(String path, SourceZnode saved) {
+        List<? extends SourceZnode> children = saved.children();
+        List<? extends SourceZnode> numbered = children.stream()
+                .filter(child -> ZnodePaths.sequenceOf(child.name()) >= 0)
+                .sorted(Comparator.comparingLong((SourceZnode child) -> ZnodePaths.sequenceOf(child.name())))
+                .toList();
+        long highest = -1;
+        for (SourceZnode child : numbered) {
+            long number = ZnodePaths.sequenceOf(child.name());
+            // A counter issues each number once.
+            if (number == highest || number >= saved.nextSequence()) {
+                return;
+            }
+            highest = number;
+        }
+        if (!numbered.isEmpty()) {
+            firstNewNumber.put(path, highest + 1);
+            numberings.put(
+                    path,
+                    highest >= children.size() || renumbersAmbiguous ? Numbering.SEQUENTIAL : Numbering.AMBIGUOUS);
+        }
+    }
+
+    Numbering numberingOf(String path) {
+        return ZnodePaths.sequenceOf(path) < 0
+                ? Numbering.CHOSEN
+                : numberings.getOrDefault(ZnodePaths.parent(path), Numbering.CHOSEN);
     }
 
     void add(String path, SourceZnode saved) {
@@ -41,21 +87,13 @@ final class DisplacedItems {
                 .add(Change.append(path, saved));
     }
 
-    /** Records an existing parent before its children are compared. */
-    void noteParent(String path, SourceZnode saved) {
-        if (saved.children().stream().anyMatch(DisplacedItems::isItem)) {
-            firstNewNumber.put(
-                    path,
-                    1
-                            + saved.children().stream()
-                                    .mapToLong(child -> ZnodePaths.sequenceOf(child.name()))
-                                    .max()
-                                    .orElse(0));
-        }
-    }
-
     /** Plans the items that no sibling with the same prefix and data stands for. */
     void addTo(SubtreePlan plan, LiveTree live) throws IOException, InterruptedException {
+        numberings.forEach((parent, numbering) -> {
+            if (numbering == Numbering.SEQUENTIAL) {
+                plan.queues.add(parent);
+            }
+        });
         for (Map.Entry<String, List<Change>> parent : byParent.entrySet()) {
             Map<List<Object>, Deque<String>> siblings = readSiblings(parent.getKey(), live);
             parent.getValue().sort(Comparator.comparing(Change::path));
@@ -64,8 +102,14 @@ final class DisplacedItems {
                 byte[] data = item.znode().data();
                 Deque<String> same = siblings.getOrDefault(
                         keyOf(item.path(), data == null ? null : Bytes.wrap(data)), new ArrayDeque<>());
-                if (same.isEmpty()) {
+                if (same.isEmpty() && plan.queues.contains(parent.getKey())) {
                     plan.appends.add(item);
+                } else if (same.isEmpty()) {
+                    plan.problems.add(new Problem(
+                            item.path(),
+                            Code.NODEEXISTS,
+                            "a newer znode has this name. If these are items of a queue,"
+                                    + " add --renumber. Otherwise, add --overwrite to replace its data"));
                 } else {
                     standIns.add(same.remove());
                     plan.unchanged++;

@@ -2,11 +2,13 @@ package io.matriarch.cli.subtree;
 
 import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.subtree.Change.Kind;
+import io.matriarch.cli.subtree.SubtreePlan.Counter;
 import io.matriarch.cli.terminal.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +38,6 @@ public final class PlanExecutor {
     private final SubtreePlan plan;
     private final InterimAcls acls;
     private final Progress progress;
-    private final boolean renumbers;
     private final int limitBytes;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> counterProblems = new ArrayList<>();
@@ -49,12 +50,11 @@ public final class PlanExecutor {
 
     private int sent;
 
-    public PlanExecutor(LiveTree live, SubtreePlan plan, PlanPolicy policy, InterimAcls acls, Progress progress) {
+    public PlanExecutor(LiveTree live, SubtreePlan plan, InterimAcls acls, Progress progress) {
         this.live = live;
         this.plan = plan;
         this.acls = acls;
         this.progress = progress;
-        this.renumbers = policy.recreated() != null;
         this.limitBytes = Math.min(MAX_BATCH_BYTES, live.session().maxRequestBytes() / 2);
     }
 
@@ -72,15 +72,8 @@ public final class PlanExecutor {
             inBatches(deletes, quotas);
             inBatches(plan.dataChanges, quotas);
         }
-        Set<Change> heldBack = lastItems(quotas);
-        inBatches(
-                plan.creates.stream()
-                        .filter(change -> !heldBack.contains(change))
-                        .toList(),
-                quotas);
-        // Counters follow the creates, so that no producer can take the name of a restored znode.
+        createInRounds(quotas);
         counterProblems.addAll(new CounterAdvancer(live, limitBytes, progress).advance(plan.counters));
-        inBatches(List.copyOf(heldBack), quotas);
         for (Change append : plan.appends) {
             sendAlone(append, false);
         }
@@ -97,17 +90,36 @@ public final class PlanExecutor {
         return counterProblems;
     }
 
-    /** Chooses one leaf of each parent whose counter needs its room under a quota. */
-    private Set<Change> lastItems(TightQuotas quotas) {
-        Set<String> parents = plan.counters.stream()
-                .map(SubtreePlan.Counter::path)
-                .filter(quotas::covers)
-                .collect(Collectors.toSet());
-        return plan.creates.stream()
-                .filter(change -> change.znode().children().isEmpty()
-                        && change.interimAcl() == null
-                        && parents.remove(ZnodePaths.parent(change.path())))
-                .collect(Collectors.toSet());
+    /** Each round advances the counters of the znodes that exist, and then creates the znodes that wait for no counter. */
+    private void createInRounds(TightQuotas quotas) throws IOException, InterruptedException {
+        Map<String, Counter> waiting = new LinkedHashMap<>();
+        plan.counters.forEach(
+                counter -> waiting.put(counter.path(), new Counter(counter.path(), 0, counter.early(), 0)));
+        List<Change> pending = plan.creates;
+        while (!pending.isEmpty()) {
+            Set<String> uncreated = pending.stream()
+                    .map(Change::path)
+                    .filter(waiting::containsKey)
+                    .collect(Collectors.toSet());
+            // A counter that fails here is tried again and reported at the end.
+            new CounterAdvancer(live, limitBytes, progress)
+                    .advance(waiting.values().stream()
+                            .filter(counter -> !uncreated.contains(counter.path()))
+                            .toList());
+            waiting.keySet().retainAll(uncreated);
+            Set<String> deferred = new HashSet<>(uncreated);
+            List<Change> ready = new ArrayList<>();
+            List<Change> later = new ArrayList<>();
+            for (Change create : pending) {
+                boolean isDeferred = deferred.contains(ZnodePaths.parent(create.path()));
+                (isDeferred ? later : ready).add(create);
+                if (isDeferred) {
+                    deferred.add(create.path());
+                }
+            }
+            inBatches(ready, quotas);
+            pending = later;
+        }
     }
 
     /** ACLs come last, because they may lock the caller out. */
@@ -344,7 +356,7 @@ public final class PlanExecutor {
             // A client uses the container again. It has no content that the servers could delete.
             return;
         } else if (code == Code.NODEEXISTS
-                && renumbers
+                && plan.queues.contains(ZnodePaths.parent(change.path()))
                 && change.kind() == Kind.CREATE
                 && DisplacedItems.isItem(change.znode())
                 && change.interimAcl() == null) {

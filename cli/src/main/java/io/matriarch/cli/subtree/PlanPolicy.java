@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The decisions about znodes that differ from the source.
  *
  * @param overwrites whether to overwrite other data and ACLs
+ * @param overwritesUpTo the highest mzxid of a znode that may be overwritten
+ * @param renumbers whether numbered children are items of a queue even where their numbers do not show it
  * @param extras what to do with znodes that the source lacks
  * @param counters which sequence counters to advance
  * @param recreated what is known about znodes that clients created again; null to treat them like any other difference
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlanPolicy(
         boolean overwrites,
+        long overwritesUpTo,
+        boolean renumbers,
         Extras extras,
         Counters counters,
         @Nullable Recreated recreated,

@@ -17,7 +17,9 @@ public interface SourceZnode {
         /** Expects it to exist, because the source does not have its content. */
         REQUIRED,
         /** Skips it. Only its owner can create it again. */
-        EPHEMERAL
+        EPHEMERAL,
+        /** Skips it. An earlier run has restored this item of a queue, and a consumer may have taken it since. */
+        DELIVERED
     }
 
     String name();

@@ -1,13 +1,16 @@
 package io.matriarch.cli.subtree;
 
+import io.matriarch.cli.subtree.SourceZnode.Role;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,10 @@ public final class SparseTree {
         public void set(Role newRole, Content newContent) {
             role = newRole;
             content = newContent;
+        }
+
+        public void markDelivered() {
+            role = Role.DELIVERED;
         }
 
         public void raiseSequence(long next) {
@@ -104,6 +111,11 @@ public final class SparseTree {
     /** Creates a tree that has only the root. */
     public SparseTree() {
         nodes.put(ZnodePaths.ROOT, new Node(""));
+    }
+
+    /** Returns the paths of all znodes. */
+    public Set<String> paths() {
+        return Collections.unmodifiableSet(nodes.keySet());
     }
 
     public @Nullable Node find(String path) {

@@ -1,7 +1,9 @@
 package io.matriarch.cli.subtree;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The differences between a source and the running ensemble, and the writes that remove them. Parents precede their children. */
 public final class SubtreePlan {
@@ -27,6 +29,12 @@ public final class SubtreePlan {
     /** The same for znodes that were deleted and created again, such as a counter that has started at 0. */
     public final List<String> keptRecreated = new ArrayList<>();
 
+    /** The same for znodes that were written after the overwrite that is undone. */
+    public final List<String> keptLater = new ArrayList<>();
+
+    /** The znodes whose children may get new numbers. */
+    final Set<String> queues = new HashSet<>();
+
     /** The roots of the newer subtrees that stay. */
     public final List<String> keptExtra = new ArrayList<>();
 
@@ -39,6 +47,7 @@ public final class SubtreePlan {
 
     public long unchanged;
     public long ephemerals;
+    public long delivered;
 
     /** The number of znodes whose present state a write destroys. */
     public long overwritten;
@@ -48,12 +57,20 @@ public final class SubtreePlan {
      *
      * @param from its value after the planned creates
      * @param to the value that it must reach
+     * @param early the value to which it is advanced before the children are created
      */
-    public record Counter(String path, long from, long to) {
+    public record Counter(String path, long from, long to, long early) {
         @Override
         public String toString() {
             return path + ": from " + from + " to " + to;
         }
+    }
+
+    /** The number of steps by which the counters are behind. */
+    public long counterSteps() {
+        return counters.stream()
+                .mapToLong(counter -> counter.to() - counter.from())
+                .sum();
     }
 
     /** The number of writes, with one for each counter. */

@@ -1,6 +1,7 @@
 package io.matriarch.cli.subtree;
 
 import io.matriarch.cli.subtree.Change.Kind;
+import io.matriarch.cli.subtree.DisplacedItems.Numbering;
 import io.matriarch.cli.subtree.PlanPolicy.Counters;
 import io.matriarch.cli.subtree.PlanPolicy.Extras;
 import io.matriarch.cli.subtree.PlanPolicy.Lifetime;
@@ -30,13 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares a source with the running ensemble, breadth first. Changes nothing. */
 public final class SubtreePlanner {
+    private static final long MAX_STEPS_WHILE_EMPTY = 10_000;
+
     private final LiveTree live;
     private final PlanPolicy policy;
     private final InterimAcls acls;
     private final Progress progress;
     private final SubtreePlan plan = new SubtreePlan();
     private final Deque<Pair> waiting = new ArrayDeque<>();
-    private final DisplacedItems displaced = new DisplacedItems();
+    private final DisplacedItems displaced;
 
     /** The existing znodes whose counter is behind, before the planned creates. */
     private final Map<String, Lag> lags = new LinkedHashMap<>();
@@ -53,6 +56,7 @@ public final class SubtreePlanner {
         this.live = live;
         this.policy = policy;
         this.acls = acls;
+        this.displaced = new DisplacedItems(policy.renumbers());
         this.progress = progress;
     }
 
@@ -110,7 +114,6 @@ public final class SubtreePlanner {
         } else if (saved.role() == Role.ANCESTOR && stat != null && InterimAcls.isInterim(now.acl(), saved.acl())) {
             compareContent(path, saved, now, stat);
         }
-        displaced.noteParent(path, saved);
         Set<String> extra = new TreeSet<>(now.children());
         for (Pair child : children(path, saved)) {
             extra.remove(ZnodePaths.name(child.path()));
@@ -128,7 +131,7 @@ public final class SubtreePlanner {
     }
 
     private void planEphemeral(String path, SourceZnode saved) {
-        if (policy.recreated() != null && DisplacedItems.isItem(saved)) {
+        if (displaced.numberingOf(path) == Numbering.SEQUENTIAL && DisplacedItems.isItem(saved)) {
             displaced.add(path, saved);
         } else {
             plan.problems.add(new Problem(
@@ -148,7 +151,7 @@ public final class SubtreePlanner {
         }
     }
 
-    /** Returns whether the znode is replaced, so that its descendants are planned too. */
+    /** Returns whether the znode is replaced or displaced, which settles its descendants too. */
     private boolean compareContent(String path, SourceZnode saved, LiveZnode now, Stat stat)
             throws IOException, InterruptedException {
         List<ACL> acl = saved.acl();
@@ -163,18 +166,14 @@ public final class SubtreePlanner {
                         || (isRecreated
                                 && (hasSameAcl
                                         || (stat.getAversion() == 0 && now.acl().equals(Ids.OPEN_ACL_UNSAFE)))));
-        // Only a restore of a whole state with --overwrite may destroy a newer item of a queue.
-        if (isRecreated
-                && !hasSameData
-                && !isPlaceholder
-                && stat.getVersion() == 0
-                && DisplacedItems.isItem(saved)
-                && (!policy.overwrites() || policy.extras() == Extras.IGNORE)) {
-            displaced.add(path, saved);
-            return false;
+        if (isRecreated && !hasSameData && !isPlaceholder && stat.getVersion() == 0 && isDisplaced(path)) {
+            planDisplaced(path, saved);
+            return true;
         }
-        boolean isWritten =
-                isSame || isPlaceholder || (policy.overwrites() && save(path, now, isInterim ? acl : now.acl()));
+        boolean isLater = policy.overwrites() && stat.getMzxid() > policy.overwritesUpTo();
+        boolean isWritten = isSame
+                || isPlaceholder
+                || (policy.overwrites() && !isLater && save(path, now, isInterim ? acl : now.acl()));
         if (isWritten && isRecreated && !isInterim && mustReplace(path, saved, now, stat)) {
             planSubtree(path, saved, stat);
             return true;
@@ -191,10 +190,33 @@ public final class SubtreePlanner {
             if (!hasSameAcl) {
                 plan.aclChanges.add(Change.of(Kind.SET_ACL, path, saved, stat));
             }
+        } else if (isLater) {
+            plan.keptLater.add(path);
         } else if (!policy.overwrites()) {
             (isRecreated ? plan.keptRecreated : plan.keptChanged).add(path);
         }
         return false;
+    }
+
+    /** Whether another znode at this path is an unrelated item. Only a restore of a whole state with --overwrite may destroy one. */
+    private boolean isDisplaced(String path) {
+        return switch (displaced.numberingOf(path)) {
+            case CHOSEN -> false;
+            case AMBIGUOUS -> !policy.overwrites();
+            case SEQUENTIAL -> !policy.overwrites() || policy.extras() == Extras.IGNORE;
+        };
+    }
+
+    private void planDisplaced(String path, SourceZnode saved) {
+        if (DisplacedItems.isItem(saved)) {
+            displaced.add(path, saved);
+        } else {
+            plan.problems.add(new Problem(
+                    path,
+                    Code.NODEEXISTS,
+                    "a newer sequential znode has this name, so neither it nor its children are"
+                            + " restored; repeat the command with it as --path, and with another path as --to"));
+        }
     }
 
     /** Whether to replace a znode that the servers might delete. Reports one that cannot be replaced, because it has children. */
@@ -292,7 +314,7 @@ public final class SubtreePlanner {
     private void planCreate(String path, SourceZnode saved, int children, @Nullable Stat replaced)
             throws IOException, InterruptedException {
         long next = Math.max(saved.nextSequence(), replaced == null ? 0 : LiveZnode.nextSequence(replaced));
-        boolean advances = planCounter(saved, new Counter(path, children, next));
+        boolean advances = planCounter(path, saved, 0, children, next);
         List<ACL> acl = saved.acl();
         boolean isLocked = children > 0 && !acls.grants(acl, Perms.CREATE);
         List<ACL> interim =
@@ -326,22 +348,30 @@ public final class SubtreePlanner {
             }
         }
         lags.forEach((path, lag) -> planCounter(
+                path,
                 lag.saved(),
-                new Counter(
-                        path,
-                        lag.counter() + added.getOrDefault(path, 0L),
-                        lag.saved().nextSequence())));
+                lag.counter(),
+                added.getOrDefault(path, 0L),
+                lag.saved().nextSequence()));
     }
 
     /** Returns whether the counter is advanced. That of an empty container would start again when the servers delete it. */
-    private boolean planCounter(SourceZnode saved, Counter counter) {
-        if (counter.from() >= counter.to() || !policy.isByClient()) {
+    private boolean planCounter(String path, SourceZnode saved, long current, long creates, long next) {
+        if (current + creates >= next || !policy.isByClient()) {
             return false;
         } else if (saved.role() != Role.REQUIRED
                 && saved.mode().isContainer()
                 && saved.children().stream().allMatch(child -> child.role() == Role.EPHEMERAL)) {
             return false;
         }
+        // The counter comes first, so that producers neither meet a restored name nor overtake a restored item. It may
+        // take so long,
+        // though, that the servers would delete an empty container.
+        boolean mayVanish = saved.role() != Role.REQUIRED
+                && saved.mode() != CreateMode.PERSISTENT
+                && next - current > MAX_STEPS_WHILE_EMPTY;
+        Counter counter =
+                new Counter(path, current + creates, next, mayVanish ? 0 : hasItems(saved) ? next : next - creates);
         boolean advances =
                 switch (policy.counters()) {
                     case ALL -> true;
@@ -362,11 +392,16 @@ public final class SubtreePlanner {
 
     /** Returns the children that can be written, and counts the ephemeral ones. */
     private List<Pair> children(String path, SourceZnode saved) {
+        if (policy.recreated() != null) {
+            displaced.noteParent(path, saved);
+        }
         List<Pair> children = new ArrayList<>();
         for (SourceZnode child : saved.children()) {
             String to = ZnodePaths.child(path, child.name());
             if (child.role() == Role.EPHEMERAL) {
                 plan.ephemerals++;
+            } else if (child.role() == Role.DELIVERED) {
+                plan.delivered++;
             } else if (policy.extras() == Extras.IGNORE || !ZnodePaths.isReserved(to)) {
                 children.add(new Pair(to, child));
             }

@@ -181,6 +181,23 @@ class BackupWriterTest {
     }
 
     @Test
+    void oneJumpOfAClockThatTheLeaderShares_expiresNothing() throws Exception {
+        ScriptedHistory history = new ScriptedHistory(2, 90 * 24 * 60);
+        Path root = directory.resolve("backup");
+        Zxid first = history.stream(root, TestDisk.healthy(), 10, () -> {})
+                .snapshots()
+                .get(0)
+                .zxid();
+        history.nowMillis += 400 * 24 * 60 * MINUTE;
+
+        assertThat(history.stream(root, TestDisk.healthy(), 10, () -> {})
+                        .snapshots()
+                        .get(0)
+                        .zxid())
+                .isEqualTo(first);
+    }
+
+    @Test
     void transactionsOfALeaderThatWasNeverEstablished_areDiscarded() throws Exception {
         ScriptedHistory history = new ScriptedHistory(100, 100);
         Path root = directory.resolve("backup");

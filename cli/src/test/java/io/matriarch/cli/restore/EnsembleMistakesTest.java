@@ -6,6 +6,7 @@ import static io.matriarch.cli.restore.Restores.printed;
 import static io.matriarch.cli.restore.Restores.put;
 import static io.matriarch.cli.restore.Restores.restore;
 import static io.matriarch.cli.restore.Restores.run;
+import static io.matriarch.cli.restore.Restores.set;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,18 +122,44 @@ class EnsembleMistakesTest {
         try (MatriarchServer alone = Restores.server(directory.resolve("data"));
                 ZooKeeper client = superuser(address(alone))) {
             assertThat(get(client, "/zookeeper/config")).isEmpty();
+            put(client, "/test", "");
+            client.delete("/test", -1);
+            assertThat(run(new HistoryCommand(), "/test", "--from", directory.resolve("data"))
+                            .text())
+                    .contains("--servers HOST:PORT");
+        }
+    }
+
+    @Test
+    void aCopyThatHidesItsIdIsStillAnotherEnsemble() throws Exception {
+        Path source = directory.resolve("production");
+        try (MatriarchServer production = member("production");
+                ZooKeeper real = superuser(address(production))) {
+            put(real, "/app", "real");
+            restore("--from", source, "--at", "latest", "--data-dir", directory.resolve("staging"), "--yes")
+                    .succeeded();
+        }
+        try (MatriarchServer staging = member("staging", "4lw.commands.whitelist=srvr")) {
+            restore("--from", source, "--at", "latest", "--path", "/app", "--servers", address(staging))
+                    .failedWith("peer", "--allow-foreign");
         }
     }
 
     @Test
     void aForgottenPathIsUndoneAtOnce_andARefusedRunOffersNoUndo() throws Exception {
         Path saved = directory.resolve("saved");
-        try (MatriarchServer server =
-                member("data", "admin.rateLimiterIntervalInMS=300000000", "dataLogDir=" + directory.resolve("logs"))) {
+        try (MatriarchServer server = member(
+                "data",
+                "snapCount=4",
+                "admin.rateLimiterIntervalInMS=300000000",
+                "dataLogDir=" + directory.resolve("logs"))) {
             Zxid point;
             try (ZooKeeper client = superuser(address(server))) {
                 point = put(client, "/old", "");
                 put(client, "/new", "x");
+                for (int i = 0; i < 50; i++) {
+                    set(client, "/old", "v" + i);
+                }
             }
             List<Object> mistake = List.of(
                     "--from", directory.resolve("data/zoo.cfg"), "--at", point, target(server), "--save-dir", saved);

@@ -187,8 +187,9 @@ class UndoTest {
         offer("/app", "new1");
         List<String> command = onlyCommand();
 
-        undo(command).succeeded();
-        undo(command, "--overwrite").succeeded();
+        undo(command).failedWith("/app/item-0000000001: ", "--renumber");
+        undo(command, "--renumber").succeeded();
+        undo(command, "--renumber", "--overwrite").succeeded();
         offer("/app", "next");
         assertThat(items()).containsExactly("new0", "new1", "old2", "old3", "old0", "old1", "next");
         assertThat(get(app, "/app")).isEqualTo("settings");
@@ -222,8 +223,81 @@ class UndoTest {
         ZKUtil.deleteRecursive(operator, "/app");
 
         assertThat(history("--summary"))
-                .contains("Deletion of 41 znodes", "1 more")
+                .contains("Deletion of 41 znodes", "not shown: 1")
                 .containsOnlyOnce("matriarch restore");
+    }
+
+    @Test
+    void aRepeatedUndoDeliversNoItemTwice() throws Exception {
+        app.delete(offer("/app", "done"), -1);
+        for (int i = 1; i < 5; i++) {
+            offer("/app", "old" + i);
+        }
+        ZKUtil.deleteRecursive(operator, "/app");
+        put(app, "/app", "");
+        offer("/app", "new0");
+        offer("/app", "new1");
+        List<String> command = onlyCommand();
+        undo(command).succeeded();
+        for (int consumed = 0; consumed < 4; consumed++) {
+            app.delete("/app/item-000000000" + consumed, -1);
+        }
+
+        undo(command).succeeded();
+        assertThat(items()).containsExactly("old4", "old1");
+    }
+
+    @Test
+    void numberedNamesAreNeverInvented_andNoTaskInheritsChildren() throws Exception {
+        List<String> named = List.of("/app/named", "/app/named/account-1234567890", "/app/named/shard-0000000000");
+        for (String life : List.of("old", "new")) {
+            for (String path : named) {
+                put(app, path, life);
+            }
+            put(app, "/app/tasks", "");
+            String task = offer("/app/tasks", life);
+            if (life.equals("old")) {
+                put(app, task + "/result", "");
+                ZKUtil.deleteRecursive(operator, "/app");
+                put(app, "/app", "");
+            }
+        }
+
+        undo(onlyCommand(), "--renumber").failedWith("/app/tasks/item-0000000000: ", "--to", named.get(1));
+        assertThat(ZKUtil.listSubTreeBFS(app, "/app")).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothPartsOfAnInterruptedDeleteAllAreShown(boolean isQueue) throws Exception {
+        for (int i = 0; i < 50; i++) {
+            app.create("/app/n" + i, null, OPEN, isQueue ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT);
+        }
+        for (String name : operator.getChildren("/app", false).subList(0, 45)) {
+            operator.delete("/app/" + name, -1);
+        }
+        ZKUtil.deleteRecursive(app, "/app");
+
+        for (List<String> command : printed("restore", history("--summary"))) {
+            undo(command).succeeded();
+        }
+        assertThat(app.getChildren("/app", false)).hasSize(50);
+    }
+
+    @Test
+    void anImportAdvancesCostlyCountersOnlyOnRequest() throws Exception {
+        put(app, "/app/item-0000000003", "");
+        put(app, "/app/item-0000010500", "");
+        Path file = directory.resolve("export.json");
+        shell("--servers", address(server), "export", "/app", file).succeeded();
+
+        assertThat(shell("--servers", address(server), "import", file, "/copy")
+                        .succeeded()
+                        .text())
+                .contains("-s advances");
+        assertThat(app.exists("/copy", false).getCversion()).isEqualTo(2);
+        shell("--servers", address(server), "import", "-s", file, "/copy").succeeded();
+        assertThat(offer("/copy", "")).isEqualTo("/copy/item-0000010501");
     }
 
     @Test
@@ -255,7 +329,7 @@ class UndoTest {
 
     @Test
     void anOverwriteIsUndoneWithoutTouchingOtherWrites() throws Exception {
-        for (String name : List.of("a", "b", "busy")) {
+        for (String name : List.of("a", "b", "busy", "fixed")) {
             put(app, "/app/" + name, "good");
         }
         set(operator, "/app/a", "bad");
@@ -263,11 +337,16 @@ class UndoTest {
             set(app, "/app/busy", "count" + i);
         }
         set(operator, "/app/b", "bad");
+        set(operator, "/app/fixed", "bad");
+        set(app, "/app/fixed", "better");
+        for (int i = 0; i < 5; i++) {
+            set(app, "/app/busy", "count" + i);
+        }
 
-        assertThat(history()).startsWith("Overwrite of 2 znodes in /app").contains("1 more");
+        assertThat(history()).startsWith("Overwrite of 3 znodes in /app").contains("not shown: 1");
         assertThat(history("--summary")).doesNotContain("setData");
         undo(onlyCommand()).succeeded();
-        assertThat(items()).containsExactly("good", "good", "count4");
+        assertThat(items()).containsExactly("good", "good", "count4", "better");
     }
 
     @Test
@@ -374,7 +453,7 @@ class UndoTest {
                 .isEqualTo("newerb");
         assertThat(dump(app, "/imported")).isEqualTo(dump(app, "/restored"));
         for (String root : List.of("/restored", "/imported")) {
-            assertThat(offer(root + "/q", "next")).endsWith("0000000002");
+            assertThat(offer(root + "/q", "next")).matches(".*000000000[23]");
         }
     }
 }
