@@ -14,6 +14,9 @@ final class ReleasedAbbreviations {
         keep(root, "elect", "--layout", "--l");
         keep(root, "elect", "--rest", "--r", "--re");
         keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
+        keep(root, "history", "--auth", "--a");
+        keep(root, "restore", "--client-configuration", "--c");
+        keep(root, "restore", "--delete-extra", "--de", "--del", "--dele", "--delet", "--delete");
         keep(root, "restore", "--epoch", "--e");
         keep(root, "server", "--check", "--c");
         keep(root, "server", "--help", "--h", "--he");

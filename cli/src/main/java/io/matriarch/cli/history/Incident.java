@@ -19,7 +19,7 @@ record Incident(Kind kind, String path, TxnHeader first, Zxid last, long znodes,
         OVERWRITE
     }
 
-    /** How much is lost, in ascending order. */
+    /** The extent of a loss, in ascending order. */
     enum Loss {
         /** Probably nothing: it looks like an application's ordinary work, such as consuming a queue or updating a counter. */
         ROUTINE,

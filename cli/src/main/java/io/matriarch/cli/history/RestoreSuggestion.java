@@ -33,7 +33,7 @@ record RestoreSuggestion(
         words.addAll(
                 incident.kind() == Incident.Kind.DELETION
                         ? List.of("--deleted-until")
-                        : List.of("--overwrite", "--overwritten-until"));
+                        : List.of("--overwrite", "--written-until"));
         words.add(incident.last().toString());
         return ShellWords.line(words);
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds in the log the queue items that an earlier run has restored, so that a repeated command does not deliver them twice.
  *
- * <p>A producer can create an item with the same name and data by chance, and that one must not count. A session is taken for a restore's
+ * <p>A producer can create an item with the same name and data by chance, and that one must not count. A session counts as a restore's
  * only after a transaction that no producer sends: a step of a counter, several of the items at once, or a name out of sequence.
  */
 final class EarlierRuns {

@@ -20,8 +20,7 @@ final class PlanText {
                     + " steps. Each adds about 200 bytes to the servers' logs. --counters none skips them.");
         }
         output.list(
-                "Keep, written again after the overwrite; to restore them too, omit --overwritten-until",
-                plan.keptLater);
+                "Keep, written again after the overwrite; to restore them too, omit --written-until", plan.keptLater);
         output.list(
                 "Finish the ACL that an interrupted run left on",
                 plan.finalAcls.stream().filter(change -> change.czxid() != 0).toList());

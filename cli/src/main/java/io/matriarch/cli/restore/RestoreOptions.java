@@ -95,11 +95,11 @@ final class RestoreOptions {
     private @Nullable Moment deletedUntil;
 
     @Option(
-            names = "--overwritten-until",
+            names = "--written-until",
             paramLabel = "ZXID",
             converter = MomentParser.class,
             description = "With --overwrite, restore only what the session of --before overwrote until ZXID.")
-    private @Nullable Moment overwrittenUntil;
+    private @Nullable Moment writtenUntil;
 
     @Option(
             names = "--renumber",
@@ -230,12 +230,12 @@ final class RestoreOptions {
 
     private void validateSubtree() {
         ParseResult given = spec.commandLine().getParseResult();
-        for (String option : List.of("--deleted-until", "--overwritten-until", "--renumber", "--counters")) {
+        for (String option : List.of("--deleted-until", "--written-until", "--renumber", "--counters")) {
             require(path != null || !given.hasMatchedOption(option), option + " needs --path");
         }
-        require(undoneUntil() == null || before != null, "--deleted-until and --overwritten-until need --before");
-        require(deletedUntil == null || overwrittenUntil == null, "give either --deleted-until or --overwritten-until");
-        require(overwrittenUntil == null || overwrites, "--overwritten-until needs --overwrite");
+        require(undoneUntil() == null || before != null, "--deleted-until and --written-until need --before");
+        require(deletedUntil == null || writtenUntil == null, "give either --deleted-until or --written-until");
+        require(writtenUntil == null || overwrites, "--written-until needs --overwrite");
         require(
                 !ignoresRateLimit || (path == null && dataDir == null),
                 "--ignore-rate-limit applies only to --servers without --path");
@@ -276,7 +276,7 @@ final class RestoreOptions {
     /** The end of the deletion or overwrite to undo; null to restore a state. --delete-extra needs a whole state. */
     @Nullable
     Moment undoneUntil() {
-        return deletesExtra ? null : deletedUntil != null ? deletedUntil : overwrittenUntil;
+        return deletesExtra ? null : deletedUntil != null ? deletedUntil : writtenUntil;
     }
 
     boolean undoesDeletes() {

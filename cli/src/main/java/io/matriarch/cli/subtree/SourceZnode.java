@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A znode of the tree that a restore or an import writes. */
 public interface SourceZnode {
-    /** What the writer does with a znode. */
+    /** The way in which the writer treats a znode. */
     enum Role {
         /** Creates it, or compares it with the existing one. */
         RESTORED,
