@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,10 +99,31 @@ class HistoryCopyTest {
         assertThat(files.list(LOGS)).isEqualTo(files.list(LOG_DIR));
     }
 
+    /** Saves a replaceable copy, and returns the number of the directory whose description has changed. */
+    private int nextCopy() throws IOException {
+        List<String> before = descriptions();
+        archiver(files).keepSuspect();
+        List<String> after = descriptions();
+        return IntStream.range(0, after.size())
+                        .filter(index -> !after.get(index).equals(before.get(index)))
+                        .findFirst()
+                        .orElseThrow()
+                + 1;
+    }
+
+    private List<String> descriptions() throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (int number = 1; number <= 5; number++) {
+            String about = DIR + "/former." + number + "/about.txt";
+            texts.add(files.exists(about) ? text(files, about) : "");
+        }
+        return texts;
+    }
+
     @Test
     void theOldestCopyIsReplaced() throws IOException {
         for (int number : new int[] {1, 2, 3, 1, 2, 3, 1}) {
-            assertThat(archiver(files).keepBeforeRecovery(zxid("1.1"))).endsWith("former." + number);
+            assertThat(nextCopy()).isEqualTo(number);
         }
     }
 
@@ -110,7 +132,17 @@ class HistoryCopyTest {
         putText(files, SNAPSHOTS + "/about.txt", "Keep this one.");
 
         for (int number : new int[] {2, 3, 2, 3}) {
-            assertThat(archiver(files).keepBeforeRecovery(zxid("1.1"))).endsWith("former." + number);
+            assertThat(nextCopy()).isEqualTo(number);
+        }
+    }
+
+    @Test
+    void theCopyOfARecoveryIsNeverReplaced() throws IOException {
+        assertThat(archiver(files).keepBeforeRecovery(zxid("1.1"))).endsWith("former.1");
+        assertThat(archiver(files).keepBeforeRecovery(zxid("1.1"))).endsWith("former.2");
+
+        for (int number : new int[] {3, 4, 5, 3}) {
+            assertThat(nextCopy()).isEqualTo(number);
         }
     }
 

@@ -64,15 +64,26 @@ record SubtreeSource(
         LaterHistory later = new LaterHistory(
                 archive, point, path, other -> found.find(other) != null, (parent, counter) -> found.at(parent)
                         .raiseSequence(counter));
-        if (isOfDeletes) {
-            archive.read(last, new EarlierRuns(found)::take);
+        if (!isOfDeletes) {
+            return new SubtreeSource(found.at(ZnodePaths.ROOT), ZnodePaths.ROOT, later, List.of(), last.value());
         }
+        EarlierRuns runs = new EarlierRuns(found);
+        archive.read(last, runs::take);
+        runs.markDelivered();
         return new SubtreeSource(
-                found.at(ZnodePaths.ROOT),
-                ZnodePaths.ROOT,
-                later,
-                List.of(),
-                isOfDeletes ? Long.MAX_VALUE : last.value());
+                found.at(ZnodePaths.ROOT), ZnodePaths.ROOT, new AfterDeletion(later, runs), List.of(), Long.MAX_VALUE);
+    }
+
+    private record AfterDeletion(LaterHistory later, EarlierRuns runs) implements PlanPolicy.Recreated {
+        @Override
+        public PlanPolicy.Lifetime lifetimeOf(String path, long czxid) {
+            return later.lifetimeOf(path, czxid);
+        }
+
+        @Override
+        public PlanPolicy.Origin originOf(String path, long czxid) {
+            return runs.originOf(path, czxid);
+        }
     }
 
     private static SubtreeSource moved(SourceZnode root, String target) {

@@ -27,7 +27,7 @@ public final class CounterAdvancer {
     static final int PERMISSIONS = Perms.CREATE | Perms.DELETE | Perms.READ;
 
     /** The name of the child that each step creates and deletes. */
-    public static final String CHILD = "matriarch-counter-step";
+    static final String CHILD = "matriarch-counter-step";
 
     private static final int MAX_STEPS = 500;
     private static final int STEP_BYTES = 128;

@@ -1,5 +1,6 @@
 package io.matriarch.cli.subtree;
 
+import io.matriarch.cli.subtree.PlanPolicy.Origin;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ final class DisplacedItems {
     private final Map<String, Long> firstNewNumber = new HashMap<>();
 
     private final Map<String, Numbering> numberings = new HashMap<>();
-    private final boolean renumbersAmbiguous;
+    private final PlanPolicy policy;
 
     /** The origin of the numbers in the names of a znode's children. Neither the tree nor the log records a create's sequential flag. */
     enum Numbering {
@@ -41,8 +43,18 @@ final class DisplacedItems {
         SEQUENTIAL
     }
 
-    DisplacedItems(boolean renumbersAmbiguous) {
-        this.renumbersAmbiguous = renumbersAmbiguous;
+    DisplacedItems(PlanPolicy policy) {
+        this.policy = policy;
+    }
+
+    /** Whether the existing znode is known to be a new item of a queue, whatever its data is. */
+    boolean isProduced(String path, Stat stat) {
+        return numberingOf(path) == Numbering.SEQUENTIAL && originOf(path, stat) == Origin.PRODUCER;
+    }
+
+    private Origin originOf(String path, @Nullable Stat stat) {
+        PlanPolicy.Recreated recreated = policy.recreated();
+        return recreated == null || stat == null ? Origin.UNKNOWN : recreated.originOf(path, stat.getCzxid());
     }
 
     /** Whether {@code saved} is a leaf with a number. */
@@ -72,7 +84,7 @@ final class DisplacedItems {
             firstNewNumber.put(path, highest + 1);
             numberings.put(
                     path,
-                    highest >= children.size() || renumbersAmbiguous ? Numbering.SEQUENTIAL : Numbering.AMBIGUOUS);
+                    highest >= children.size() || policy.renumbers() ? Numbering.SEQUENTIAL : Numbering.AMBIGUOUS);
         }
     }
 
@@ -87,7 +99,7 @@ final class DisplacedItems {
                 .add(Change.append(path, saved));
     }
 
-    /** Plans the items that no sibling with the same prefix and data stands for. */
+    /** Plans the items that no sibling stands for. A sibling of unknown origin stands for an item with its prefix and data. */
     void addTo(SubtreePlan plan, LiveTree live) throws IOException, InterruptedException {
         numberings.forEach((parent, numbering) -> {
             if (numbering == Numbering.SEQUENTIAL) {
@@ -130,9 +142,12 @@ final class DisplacedItems {
         Map<List<Object>, Deque<String>> siblings = new HashMap<>();
         for (int from = 0; from < paths.size(); from += LiveTree.WINDOW) {
             live.read(paths.subList(from, Math.min(paths.size(), from + LiveTree.WINDOW)), path -> false)
-                    .forEach((path, znode) -> siblings.computeIfAbsent(
-                                    keyOf(path, znode.data()), key -> new ArrayDeque<>())
-                            .add(path));
+                    .forEach((path, znode) -> {
+                        if (originOf(path, znode.stat()) == Origin.UNKNOWN) {
+                            siblings.computeIfAbsent(keyOf(path, znode.data()), key -> new ArrayDeque<>())
+                                    .add(path);
+                        }
+                    });
         }
         return siblings;
     }

@@ -38,6 +38,7 @@ public final class PlanExecutor {
     private final SubtreePlan plan;
     private final InterimAcls acls;
     private final Progress progress;
+    private final WriterMark mark;
     private final int limitBytes;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> counterProblems = new ArrayList<>();
@@ -55,6 +56,7 @@ public final class PlanExecutor {
         this.plan = plan;
         this.acls = acls;
         this.progress = progress;
+        this.mark = new WriterMark(live);
         this.limitBytes = Math.min(MAX_BATCH_BYTES, live.session().maxRequestBytes() / 2);
     }
 
@@ -194,6 +196,7 @@ public final class PlanExecutor {
         if (batch.size() > 1) {
             List<Op> ops = new ArrayList<>();
             for (Change change : batch) {
+                mark.before(change);
                 ops.addAll(change.ops());
             }
             try {
@@ -252,6 +255,7 @@ public final class PlanExecutor {
         for (int attempt = 1; attempt <= LiveTree.MAX_ATTEMPTS; attempt++) {
             ZooKeeper client =
                     attempt == 1 ? live.session().client() : live.session().synced();
+            mark.before(change);
             try {
                 // A server closes the connection if a request is too large.
                 boolean isTooLarge =

@@ -50,10 +50,23 @@ public record PlanPolicy(
         UNKNOWN
     }
 
+    /** The creator of an existing numbered znode, as far as the source's log shows it. */
+    public enum Origin {
+        /** An application, which gave it the next number of its parent's counter. */
+        PRODUCER,
+        /** An earlier run. The item that it stands for is already accounted for. */
+        RESTORE,
+        UNKNOWN
+    }
+
     /** Looks up znodes that are newer than those of the source. */
     @FunctionalInterface
     public interface Recreated {
         Lifetime lifetimeOf(String path, long czxid);
+
+        default Origin originOf(String path, long czxid) {
+            return Origin.UNKNOWN;
+        }
     }
 
     /** Receives znodes before they are overwritten or deleted. */

@@ -56,7 +56,7 @@ public final class SubtreePlanner {
         this.live = live;
         this.policy = policy;
         this.acls = acls;
-        this.displaced = new DisplacedItems(policy.renumbers());
+        this.displaced = new DisplacedItems(policy);
         this.progress = progress;
     }
 
@@ -166,7 +166,9 @@ public final class SubtreePlanner {
                         || (isRecreated
                                 && (hasSameAcl
                                         || (stat.getAversion() == 0 && now.acl().equals(Ids.OPEN_ACL_UNSAFE)))));
-        if (isRecreated && !hasSameData && !isPlaceholder && stat.getVersion() == 0 && isDisplaced(path)) {
+        boolean isOther =
+                displaced.isProduced(path, stat) || (!hasSameData && !isPlaceholder && stat.getVersion() == 0);
+        if (isRecreated && isOther && isDisplaced(path)) {
             planDisplaced(path, saved);
             return true;
         }

@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
@@ -245,6 +246,84 @@ class UndoTest {
 
         undo(command).succeeded();
         assertThat(items()).containsExactly("old4", "old1");
+    }
+
+    /** Few distinct payloads make names and data collide. The model counts what is queued, and what consumers have taken. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void everyItemIsDeliveredOnce_whateverProducersAndConsumersDoBetweenRuns(int seed) throws Exception {
+        Random random = new Random(seed);
+        List<String> offered = new ArrayList<>();
+        List<String> taken = new ArrayList<>();
+        app.delete(offer("/app", "done"), -1);
+        offerTogether(random, 6, offered);
+        ZKUtil.deleteRecursive(operator, "/app");
+        put(app, "/app", "");
+        List<String> command = onlyCommand();
+
+        for (int run = 0; run < 3; run++) {
+            offerTogether(random, random.nextInt(10), offered);
+            for (String name : app.getChildren("/app", false).stream().sorted().toList()) {
+                if (random.nextInt(3) == 0) {
+                    taken.add(new String(app.getData("/app/" + name, false, null), StandardCharsets.UTF_8));
+                    app.delete("/app/" + name, -1);
+                }
+            }
+            undo(command).succeeded();
+        }
+        taken.addAll(items());
+        assertThat(taken).containsExactlyInAnyOrderElementsOf(offered);
+    }
+
+    private void offerTogether(Random random, int count, List<String> offered) throws Exception {
+        List<Op> creates = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String payload = random.nextBoolean() ? "refresh" : "flush";
+            offered.add(payload);
+            creates.add(Op.create(
+                    "/app/item-", payload.getBytes(StandardCharsets.UTF_8), OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+        }
+        app.multi(creates);
+    }
+
+    @Test
+    void numberedZnodesReturnAfterASecondDeletion_andCanBeOverwritten() throws Exception {
+        String shard = "/app/shard-0000000000";
+        put(app, shard, "good");
+        put(app, "/app/shard-0000000001", "good");
+        ZKUtil.deleteRecursive(operator, "/app");
+        List<String> command = new ArrayList<>(onlyCommand());
+        undo(command).succeeded();
+        ZKUtil.deleteRecursive(operator, "/app");
+
+        undo(command).succeeded();
+        assertThat(app.getChildren("/app", false)).hasSize(2);
+        app.setData(shard, new byte[1], -1);
+        command.add("--overwrite");
+        undo(command).succeeded();
+        assertThat(app.getData(shard, false, null))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("good");
+    }
+
+    @Test
+    void aTaskWithChildrenIsNeitherMergedNorDeliveredTwice() throws Exception {
+        app.delete(offer("/app", "done"), -1);
+        List<String> tasks = List.of(offer("/app", ""), offer("/app", ""));
+        for (String task : tasks) {
+            put(app, task + "/result", "old");
+        }
+        ZKUtil.deleteRecursive(operator, "/app");
+        List<String> command = onlyCommand();
+        put(app, "/app", "");
+        offer("/app", "");
+        offer("/app", "");
+
+        undo(command);
+        assertThat(app.getChildren(tasks.get(0), false)).isEmpty();
+        ZKUtil.deleteRecursive(app, tasks.get(1));
+        undo(command);
+        assertThat(app.exists(tasks.get(1), false)).isNull();
     }
 
     @Test
