@@ -1,36 +1,76 @@
-# Alerts for Matriarch or ZooKeeper servers. Each scrape job with "zookeeper" in its name is one ensemble.
-# docs/monitoring.md explains how to load them.
+# Alerts for Matriarch or ZooKeeper servers, their backups, and the services that use them. docs/monitoring.md explains how to load them.
+# Servers belong to one ensemble if they agree in these labels, any of which may be absent:
+#   cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble
+# The alerts depend on the recording rules before them in their group.
 groups:
   - name: zookeeper
     rules:
+      # The value of "up" for the targets that are servers. A job may have other targets too, as kubernetes-pods does. A server is
+      # recognized by its metrics, by having been a server before it went down, or by its labels.
+      - record: zookeeper:server_up
+        expr: >-
+          (up and on (cluster, job, namespace, instance) (znode_count or looking_count))
+          or (up and last_over_time(znode_count[1h]))
+          or (up == 0 and last_over_time(zookeeper:server_up[1d]))
+          or (
+            (up{job=~".*zookeeper.*|matriarch", job!~".*-backup", app_kubernetes_io_name!="matriarch-backup"}
+              or up{app_kubernetes_io_name="matriarch"})
+            unless on (cluster, job, namespace, instance) last_over_time(matriarch_backup_current_timestamp_seconds[1d])
+          )
+
+      # 1 for each server that serves clients as part of a quorum, or standalone. A Matriarch server in read-only mode has no quorum:
+      # it reports znode_count, but no uptime.
+      - record: zookeeper:server_serving
+        expr: group without () (znode_count unless (quorum_size and matriarch_awaiting_repair unless uptime))
+
       - alert: ZooKeeperNoService
-        expr: count by (job) (up{job=~".*zookeeper.*"}) unless on (job) znode_count
+        expr: >-
+          count by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (zookeeper:server_up)
+          unless on (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) zookeeper:server_serving
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} is not serving clients because it has no leader. Look for 'no leader for' in the servers' logs;
-            see docs/disaster-recovery.md"
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} is not serving clients because it has
+            no leader. Look for 'no leader for' in the servers' logs; see docs/disaster-recovery.md"
+
+      # Prometheus cannot tell lost pods from an uninstalled ensemble, so this alert ends after an hour. It does not fire for servers or
+      # releases that are still scraped under other labels.
+      - alert: ZooKeeperEnsembleMissing
+        expr: >-
+          count by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (
+            last_over_time(zookeeper:server_up[1h]) unless on (cluster, namespace, kubernetes_namespace, instance) zookeeper:server_up
+          )
+          unless on (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) zookeeper:server_up
+          unless on (cluster, namespace, kubernetes_namespace, app_kubernetes_io_instance)
+            zookeeper:server_up{app_kubernetes_io_instance!=""}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has no servers left to scrape: its pods
+            are deleted or Pending. This alert ends after an hour, even if the servers do not return"
 
       - alert: ZooKeeperServerDown
-        expr: up{job=~".*zookeeper.*"} == 0
+        expr: zookeeper:server_up == 0
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not respond to scrapes"
 
       - alert: ZooKeeperServerNotServing
-        expr: (up{job=~".*zookeeper.*"} == 1) unless on (job, instance) znode_count
+        expr: zookeeper:server_up == 1 unless on (cluster, job, namespace, instance) zookeeper:server_serving
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is running but has not joined a leader; see its log for the reason"
 
       - alert: ZooKeeperFollowerMissing
-        expr: max by (job) (synced_followers) < max by (job) (quorum_size) - 1
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (synced_followers < quorum_size - 1)
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} has only {{ $value }} synced followers: another failure may cause an outage"
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has only {{ $value }} synced followers:
+            another failure may cause an outage"
 
       - alert: ZooKeeperElections
         expr: increase(looking_count[30m]) > 3
@@ -58,7 +98,8 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The tree on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit: delete znodes or raise -Xmx"
+          summary: "The tree on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit:
+            delete znodes or raise -Xmx"
 
       - alert: ZooKeeperTreeFull
         expr: increase(matriarch_tree_full_rejections[5m]) > 0
@@ -68,7 +109,7 @@ groups:
             see docs/disaster-recovery.md"
 
       - alert: ZooKeeperOutstandingRequests
-        expr: outstanding_requests > 1000
+        expr: outstanding_requests > 1000 and on (cluster, job, namespace, instance) zookeeper:server_up
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -82,14 +123,14 @@ groups:
           summary: "{{ $labels.instance }} has an average write latency of {{ $value | humanize }} ms"
 
       - alert: ZooKeeperOpenFiles
-        expr: open_file_descriptor_count / max_file_descriptor_count > 0.8
+        expr: open_file_descriptor_count / max_file_descriptor_count > 0.8 and on (cluster, job, namespace, instance) zookeeper:server_up
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors; raise ulimit -n"
 
       - alert: ZooKeeperConnectionsRejected
-        expr: increase(connection_rejected[5m]) > 0
+        expr: increase(connection_rejected[5m]) > 0 and on (cluster, job, namespace, instance) zookeeper:server_up
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejected connections because it reached maxClientCnxns, maxCnxns or ulimit -n"
@@ -99,7 +140,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "A certificate on the {{ $labels.key }} port of {{ $labels.instance }} expires within 30 days or has expired; see its log"
+          summary: "A certificate on the {{ $labels.key }} port of {{ $labels.instance }} expires within 30 days or has expired;
+            see its log"
 
       - alert: ZooKeeperTlsFailing
         expr: matriarch_tls_failing > 0
@@ -109,23 +151,32 @@ groups:
           summary: "The TLS files for the {{ $labels.key }} port of {{ $labels.instance }} are unusable; read its log before you restart it"
 
       - alert: ZooKeeperMemory
-        expr: jvm_memory_bytes_used{area="heap"} / jvm_memory_bytes_max{area="heap"} > 0.9 and on (job, instance) znode_count
+        expr: >-
+          jvm_memory_bytes_used{area="heap"} / jvm_memory_bytes_max{area="heap"} > 0.9
+          and on (cluster, job, namespace, instance) znode_count
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
 
       - alert: ZooKeeperSequenceCounterHigh
-        expr: max by (job) (matriarch_sequence_counter_max) > 0.75 * 2147483647
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (matriarch_sequence_counter_max)
+          > 0.75 * 2147483647
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} has a znode that used 75% of its sequence numbers; the servers' logs name it"
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a znode that used 75% of its
+            sequence numbers; the servers' logs name it"
 
       - alert: ZooKeeperSequenceCounterExhausted
-        expr: max by (job) (matriarch_sequence_counters_exhausted) > 0
+        expr: >-
+          max by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble) (
+            matriarch_sequence_counters_exhausted
+          ) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} has a znode under which sequential creates fail; see docs/operations.md"
+          summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a znode under which sequential
+            creates fail; see docs/operations.md"
 
       - alert: ZooKeeperDifferentData
         expr: increase(digest_mismatches_count[10m]) > 0
@@ -163,9 +214,112 @@ groups:
       # The last 24 hours count, so that the alert also fires when the backup process or its host is gone.
       - alert: ZooKeeperBackupStale
         expr: >-
-          time() - max by (job, namespace, host, directory) (last_over_time(matriarch_backup_current_timestamp_seconds[1d]))
-          > max by (job, namespace, host, directory) (last_over_time(matriarch_backup_max_age_seconds[1d]))
+          time() - max by (cluster, job, namespace, kubernetes_namespace, ensemble, host, directory) (
+            last_over_time(matriarch_backup_current_timestamp_seconds[1d])
+          )
+          > max by (cluster, job, namespace, kubernetes_namespace, ensemble, host, directory) (
+            last_over_time(matriarch_backup_max_age_seconds[1d])
+          )
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "the backup in {{ $labels.host }}:{{ $labels.directory }} is {{ $value | humanizeDuration }} old; read its log"
+
+      # A backup that has never worked has no age.
+      - alert: ZooKeeperBackupNotReporting
+        expr: >-
+          (up{job=~"(.*zookeeper.*|matriarch)-backup"} or up{app_kubernetes_io_name="matriarch-backup"})
+          unless on (cluster, job, namespace, instance) matriarch_backup_current_timestamp_seconds
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup at {{ $labels.instance }} is down or has not completed its first copy; read its log"
+
+  # For services that export the meters of the candidate library or the Spring Boot starter. Their instances are grouped by the same
+  # labels as servers. If they have the label "ensemble", only that label counts, so that an election can span jobs and releases.
+  - name: matriarch-services
+    rules:
+      - record: matriarch:election_leaders
+        expr: >-
+          sum by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, path) (
+            matriarch_candidacy_leading{ensemble=""}
+          )
+          or sum by (ensemble, path) (matriarch_candidacy_leading{ensemble!=""})
+
+      - alert: MatriarchElectionWithoutLeader
+        expr: matriarch:election_leaders == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The election {{ $labels.path }} of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }}
+            has no leader; run matriarch leader --path {{ $labels.path }}"
+
+      - alert: MatriarchElectionMissing
+        expr: last_over_time(matriarch:election_leaders[1h]) unless matriarch:election_leaders
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "No instance of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} reports the election
+            {{ $labels.path }} any more. This alert ends after an hour"
+
+      - alert: MatriarchSessionProblem
+        expr: matriarch_session_problems > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot take part in its elections or jobs: {{ $labels.cause }}; read its log"
+
+      # The runs of the last five minutes. A new instance may run a job before its first scrape, which increase() would miss.
+      - record: matriarch:instance_job_runs:increase5m
+        expr: >-
+          (matriarch_job_runs_seconds_count unless last_over_time(matriarch_job_runs_seconds_count[1d] offset 5m))
+          or (increase(matriarch_job_runs_seconds_count[5m]) and matriarch_job_runs_seconds_count)
+          or 0 * matriarch_job_runs_seconds_count
+
+      - record: matriarch:job_runs:increase5m
+        expr: >-
+          sum by (cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, name, outcome) (
+            matriarch:instance_job_runs:increase5m{ensemble=""}
+          )
+          or sum by (ensemble, name, outcome) (matriarch:instance_job_runs:increase5m{ensemble!=""})
+
+      # When each outcome was last seen, up to five minutes late. The rule carries its own value forward, so the value outlives the
+      # instance that ran the job. A job that is seen for the first time starts with a success now, and no failure.
+      - record: matriarch:job_last_run:timestamp_seconds
+        expr: >-
+          time() + 0 * (matriarch:job_runs:increase5m > 0)
+          or (last_over_time(matriarch:job_last_run:timestamp_seconds[1d]) and matriarch:job_runs:increase5m)
+          or time() + 0 * matriarch:job_runs:increase5m{outcome="success"}
+          or 0 * matriarch:job_runs:increase5m
+
+      - alert: MatriarchJobFailing
+        expr: >-
+          matriarch:job_last_run:timestamp_seconds{outcome="failure"}
+          > ignoring (outcome) matriarch:job_last_run:timestamp_seconds{outcome="success"}
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job {{ $labels.name }} of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }}
+            failed and has not succeeded since; read the logs of its instances"
+
+      # The metrics do not include the schedule. The limit is 25 hours, unless a rule of yours records matriarch:job_max_age:seconds.
+      - alert: MatriarchJobOverdue
+        expr: >-
+          time() - max without (outcome) (matriarch:job_last_run:timestamp_seconds{outcome="success"})
+          > on (name) group_left () (
+            max by (name) (matriarch:job_max_age:seconds) or 25 * 3600 * group by (name) (matriarch:job_last_run:timestamp_seconds)
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job {{ $labels.name }} of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }}
+            has not succeeded for {{ $value | humanizeDuration }}. If its schedule explains that, set its limit; see docs/monitoring.md"
+
+      - alert: MatriarchJobMissing
+        expr: >-
+          max without (outcome) (last_over_time(matriarch:job_runs:increase5m[1h]) unless matriarch:job_runs:increase5m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No instance of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} reports the job
+            {{ $labels.name }} any more. This alert ends after an hour"

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Runs Prometheus against a three-server ensemble on 127.0.0.1. The alerts must load, and every dashboard query must return data.
-# Then the leader is killed, and the matching alerts must fire. Takes about a minute.
+# Runs Prometheus against a three-server ensemble on 127.0.0.1. The alerts must pass their tests, and every dashboard query must
+# return data. Then servers are killed and restarted, and the alerts and the dashboard must follow. Takes about two minutes and requires
+# python3, which serves the metrics of a service.
 #
 #   apt-get download prometheus && dpkg-deb -x prometheus_*.deb /tmp/prometheus     (Debian's package, not installed)
 #   monitoring/try.sh /tmp/prometheus/usr/bin
@@ -9,7 +10,10 @@
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 tools=${1:-/usr/bin}
-[ -x "$tools/prometheus" ] && [ -x "$tools/promtool" ] || { echo "no prometheus and promtool in $tools: see the first lines of $0" >&2; exit 2; }
+if [ ! -x "$tools/prometheus" ] || [ ! -x "$tools/promtool" ]; then
+    echo "no prometheus and promtool in $tools: see the first lines of $0" >&2
+    exit 2
+fi
 matriarch=${MATRIARCH:-$here/../bin/matriarch}
 
 work=$(mktemp -d)
@@ -41,10 +45,16 @@ free() {
     echo $port
 }
 ports=()
-for _ in $(seq 13); do
+for _ in $(seq 14); do
     port=$(($(free) + 1))
     ports+=($((port - 1)))
 done
+# start ID. With read-only mode, a server without a quorum still reports most metrics, which must not hide the outage.
+start() {
+    JVMFLAGS="${JVMFLAGS:-} -Dreadonlymode.enabled=true" "$matriarch" server "$work/$1.cfg" >> "$work/server-$1.log" 2>&1 &
+    pids[$1]=$!
+    disown
+}
 for i in 1 2 3; do
     mkdir -p "$work/$i"
     echo $i > "$work/$i/myid"
@@ -61,21 +71,26 @@ server.1=127.0.0.1:${ports[4]}:${ports[5]};127.0.0.1:${ports[10]}
 server.2=127.0.0.1:${ports[6]}:${ports[7]};127.0.0.1:${ports[11]}
 server.3=127.0.0.1:${ports[8]}:${ports[9]};127.0.0.1:${ports[12]}
 END
-    "$matriarch" server "$work/$i.cfg" > "$work/server-$i.log" 2>&1 &
-    pids+=($!)
-    disown
+    start $i
 done
+python3 -m http.server --bind 127.0.0.1 --directory "$here/test" "${ports[13]}" > /dev/null 2>&1 &
+pids+=($!)
+disown
 
 "$tools/promtool" check rules "$here/alerts.yml" > "$work/rules.log" || fail "the alert rules are invalid"
-"$tools/promtool" test rules "$here/test/backup-alert.yml" >> "$work/rules.log" || fail "the backup alert fails its test"
+"$tools/promtool" test rules "$here"/test/*.yml >> "$work/rules.log" 2>&1 || fail "the alerts fail their tests"
+ok "the alerts pass their tests"
 # Shorten the production intervals from minutes to seconds.
 sed -E 's/for: [0-9]+[ms]/for: 1s/' "$here/alerts.yml" > "$work/alerts.yml"
 cat > "$work/prometheus.yml" << END
 global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [alerts.yml]
 scrape_configs:
-  - job_name: zookeeper
+  - job_name: kubernetes-pods
     static_configs: [{targets: ["127.0.0.1:${ports[1]}", "127.0.0.1:${ports[2]}", "127.0.0.1:${ports[3]}"]}]
+  - job_name: service
+    metrics_path: /service-metrics.txt
+    static_configs: [{targets: ["127.0.0.1:${ports[13]}"]}]
 END
 url=http://127.0.0.1:${ports[0]}
 "$tools/prometheus" --config.file="$work/prometheus.yml" --storage.tsdb.path="$work/data" --web.listen-address="${url#http://}" \
@@ -90,28 +105,50 @@ has 'max(synced_followers) == 2' || within 90 has 'max(synced_followers) == 2' |
 ok "Prometheus scrapes three servers"
 
 servers=127.0.0.1:${ports[10]},127.0.0.1:${ports[11]},127.0.0.1:${ports[12]}
-printf 'create /app some\nget /app\nset /app other\nls /app\n' | "$matriarch" shell --servers "$servers" > "$work/shell.log" 2>&1 || fail "no client can write"
+printf 'create /app some\nget /app\nset /app other\nls /app\n' | "$matriarch" shell --servers "$servers" > "$work/shell.log" 2>&1 ||
+    fail "no client can write"
 # Wait for two more scrapes, so that every rate is defined.
 within 90 has 'sum(rate(readlatency_count[1m])) > 0' || fail "reads are not counted"
 
+# queries FILE JOB: prints the dashboard's queries, with values for its variables.
+queries() {
+    sed -n 's/^ *"expr": "\(.*\)",$/\1/p' "$here/$1" |
+        sed -E 's/\\"/"/g; s/[$]__rate_interval/1m/g; s/[$]__range/1h/g; s/[$](instance|namespace|release)/.*/g'"; s/[$]job/$2/g"
+}
 count=0
 while IFS= read -r query; do
-    query=${query//\\\"/\"}
-    query=${query//\$__rate_interval/1m}
-    query=${query//\$job/zookeeper}
-    query=${query//\$instance/.*}
     within 60 has "$query" || fail "the dashboard's query returns no data: $query"
     count=$((count + 1))
-done < <(sed -n 's/^ *"expr": "\(.*\)",$/\1/p' "$here/grafana.json")
-[ $count -gt 20 ] || fail "only $count queries were found in the dashboard"
-ok "all $count queries of the dashboard return data"
+done < <(queries grafana.json kubernetes-pods; queries grafana-services.json service)
+[ $count = "$(cat "$here"/grafana*.json | grep -c '"expr"')" ] || fail "only $count queries were found in the dashboards"
+ok "all $count queries of the dashboards return data"
 
 fires() { has "ALERTS{alertname=\"$1\",alertstate=\"firing\"}"; }
-if has 'ALERTS{alertstate="firing",severity="critical"}'; then fail "a critical alert fires on a healthy ensemble"; fi
-leader=$("$tools/promtool" query instant "$url" leader_uptime | sed -n 's/.*instance="127.0.0.1:\([0-9]*\)".*/\1/p')
+# The disk of this machine may be slow or full, so those alerts do not count.
+quiet() { has 'absent(ALERTS{alertstate="firing",alertname!~"ZooKeeper(Slow.*|DiskFull|Elections)"})'; }
+# shows COUNT: succeeds if the first panel shows that many servers.
+shows() { has "($(queries grafana.json kubernetes-pods | sed -n 1p)) == $1"; }
+within 30 quiet || fail "an alert fires on a healthy ensemble"
+shows 3 || fail "the dashboard does not show three servers"
+
+address=$("$tools/promtool" query instant "$url" leader_uptime | sed -n 's/.*instance="127.0.0.1:\([0-9]*\)".*/\1/p')
 for i in 1 2 3; do
-    if [ "${ports[$i]}" = "$leader" ]; then kill -9 "${pids[$((i - 1))]}"; fi
+    if [ "${ports[$i]}" = "$address" ]; then leader=$i; fi
 done
+kill -9 "${pids[$leader]}"
 within 90 fires ZooKeeperServerDown || fail "no alert for a server that is down"
 within 90 fires ZooKeeperFollowerMissing || fail "no alert for a missing follower"
 ok "the alerts fire when the leader is killed"
+
+second=$((leader % 3 + 1))
+kill -9 "${pids[$second]}"
+within 90 has 'count(znode_count) == 1 unless count(uptime)' || fail "the last server does not enter read-only mode"
+within 90 fires ZooKeeperNoService || fail "no alert for a lost quorum"
+within 30 shows 0 || fail "the dashboard shows serving servers without a quorum"
+ok "the alerts and the dashboard report a lost quorum"
+
+start "$leader"
+start "$second"
+within 120 shows 3 || fail "the dashboard does not show the recovery"
+within 90 quiet || fail "an alert still fires after the recovery"
+ok "the alerts end when the ensemble recovers"
