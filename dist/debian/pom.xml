@@ -90,6 +90,10 @@
                   <type>file</type><src>files/matriarch</src><dst>/usr/bin/matriarch</dst>
                   <mapper><type>perm</type><filemode>755</filemode></mapper>
                 </data>
+                <data>
+                  <type>file</type><src>files/matriarch-mounts</src><dst>/lib/systemd/system-generators/matriarch-mounts</dst>
+                  <mapper><type>perm</type><filemode>755</filemode></mapper>
+                </data>
                 <!-- The paths at which other software expects the files of Debian's zookeeper packages. -->
                 <data><type>link</type><symlink>true</symlink><linkName>/lib/systemd/system/zookeeper.service</linkName><linkTarget>matriarch.service</linkTarget></data>
                 <data><type>link</type><symlink>true</symlink><linkName>/usr/share/zookeeper/bin</linkName><linkTarget>../matriarch/bin</linkTarget></data>

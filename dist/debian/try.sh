@@ -1,19 +1,21 @@
 #!/bin/bash
 # Boots a Debian system with systemd and installs the package over zookeeperd and its data. Then purges the old package, upgrades,
-# breaks the configuration, and removes the package. Repeats on a fresh system that has only a Java runtime. Takes about 10 minutes
-# and requires root.
+# breaks the configuration, and removes the package. Repeats on a fresh system that has only a Java runtime. A third boot takes the
+# server, backup and witness units through failures, late mounts, an upgrade and a purge. Takes about 15 minutes and requires root.
 #
 #   apt-get install --no-install-recommends mmdebstrap systemd-container
 #   mvn package -DskipTests -Dmatriarch.quick -pl dist/debian -am
-#   dist/debian/try.sh [ROOT.tar]
+#   dist/debian/try.sh [ROOT.tar [replaced|fresh|units]]
 #
 # ROOT.tar is a Debian root file system with systemd-sysv, dbus, zookeeperd and a Java runtime. By default it is built. The booted
 # system has no network.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 [ "$(id -u)" = 0 ] || { echo "run this as root: it boots another system" >&2; exit 2; }
+only=${2:-}
+case $only in '' | replaced | fresh | units) ;; *) echo "unknown boot '$only': expected replaced, fresh or units" >&2; exit 2 ;; esac
 set -- "${1:-}" "$here"/target/matriarch_*.deb
-[ $# = 2 ] && [ -f "$2" ] || { echo "not exactly one package in dist/debian/target: build it first, as above" >&2; exit 2; }
+if [ $# != 2 ] || [ ! -f "$2" ]; then echo "not exactly one package in dist/debian/target: build it first, as above" >&2; exit 2; fi
 deb=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -28,6 +30,7 @@ fi
 # pass.
 boot() {
     local root=$work/$1
+    if [ "${only:-$1}" != "$1" ]; then cat > /dev/null; return; fi
     mkdir "$root"
     tar -xf "$base" -C "$root"
     cp "$deb" "$root/matriarch.deb"
@@ -49,11 +52,13 @@ boot() {
     fi
     rm -rf "$root"
 }
-# The common prologue of both scripts. Defines: check WHAT COMMAND.
+# The common prologue of the scripts. Defines: check WHAT COMMAND, and within SECONDS COMMAND.
+# shellcheck disable=SC2016
 common='#!/bin/bash
 exec 3> /look.out > /look.log 2>&1
 export DEBIAN_FRONTEND=noninteractive
-check() { if eval "$2"; then echo "ok      $1" >&3; else echo "FAILED  $1" >&3; journalctl -u matriarch --no-pager -n 20; fi; }
+check() { if eval "$2"; then echo "ok      $1" >&3; else echo "FAILED  $1" >&3; journalctl -u "matriarch*" --no-pager -n 20; fi; }
+within() { local end=$((SECONDS + $1)); until eval "$2"; do [ $SECONDS -lt $end ] || return 1; sleep 1; done; }
 ask() { matriarch shell --wait=60000 "$@"; }
 finish() { echo ended >&3; systemctl --no-block poweroff; }
 trap finish EXIT
@@ -121,3 +126,92 @@ sleep 10
 check "is not started again and again with a wrong file" '[ "$(systemctl show -P NRestarts matriarch)" = 0 ] && systemctl is-failed -q matriarch'
 LOOK
 } | boot fresh
+
+{
+    echo "$common"
+    cat << 'LOOK'
+systemctl stop zookeeper
+dpkg --purge zookeeperd zookeeper
+dpkg -i /matriarch.deb
+units="matriarch matriarch-backup matriarch-witness"
+pid() { systemctl show -P MainPID "$1"; }
+runs() { [ "$(cat "/proc/$(pid "$1")/comm")" = java ]; }
+no_process() { ! grep -qsx java /proc/[0-9]*/comm; }
+backed_up() { ask create "/$1" "$1" && within 90 "grep -rqa /$1 $2"; }
+check "leaves the backup and the witness off" '[ "$(systemctl is-enabled matriarch-backup matriarch-witness | xargs)" = "disabled disabled" ] && ! systemctl is-active matriarch-backup matriarch-witness'
+check "has valid units" 'systemd-analyze verify matriarch.service matriarch-backup.service matriarch-witness.service > /verify 2>&1 && ! grep matriarch /verify'
+
+# A backup follows an ensemble, so make the server an ensemble of one.
+printf '%s\n' standaloneEnabled=false initLimit=10 syncLimit=5 server.1=127.0.0.1:2888:3888 >> /etc/zookeeper/conf/zoo.cfg
+echo 1 > /var/lib/zookeeper/myid
+echo 'BACKUP_OPTIONS="--servers 127.0.0.1:2181"' > /etc/default/matriarch-backup
+systemctl restart matriarch
+ask ls /
+systemctl enable --now matriarch-backup matriarch-witness
+check "backs up a write" 'backed_up first /var/lib/matriarch-backup'
+check "runs the witness" 'within 60 "[ -S /run/matriarch/witness.sock ]"'
+
+# A start that fails at once, more often than systemd's default limit allows.
+for unit in $units; do
+    mkdir -p "/run/systemd/system/$unit.service.d"
+    printf '[Service]\nRestartSec=100ms\nExecStartPre=/bin/test ! -e /broken\n' > "/run/systemd/system/$unit.service.d/fail.conf"
+done
+systemctl daemon-reload
+touch /broken
+systemctl kill -s KILL $units
+for unit in $units; do
+    check "$unit is restarted after many quick failures" 'within 15 "[ \$(systemctl show -P NRestarts $unit) -gt 10 ]"'
+done
+rm /broken
+for unit in $units; do check "$unit recovers without help" 'within 20 "runs $unit"'; done
+rm -r /run/systemd/system/matriarch*.service.d
+systemctl daemon-reload
+systemctl reset-failed
+systemctl start $units
+
+# Disks that nothing else mounts. One has a space in its name, and one is reached through a link.
+# disk DIRECTORY: moves the directory's contents to a bind mount.
+disk() {
+    local source
+    source=/disks/$(systemd-escape -p "$1" | tr -dc a-z)
+    install -d -o matriarch -g matriarch /disks "$1"
+    mv "$1" "$source"
+    mkdir "$1"
+    echo "$source ${1// /\\040} none bind,noauto 0 0" >> /etc/fstab
+}
+systemctl stop matriarch matriarch-backup
+install -d -o matriarch -g matriarch /srv/log/version-2 /srv/log
+mv /var/lib/matriarch/version-2/log.* /srv/log/version-2/
+ln -s /srv/log /srv/link
+echo 'dataLogDir = /srv/link' >> /etc/zookeeper/conf/zoo.cfg
+echo 'BACKUP_DIR="/srv/my backup"' >> /etc/default/matriarch-backup
+for directory in /var/lib/matriarch /srv/log "/srv/my backup"; do disk "$directory"; done
+systemctl daemon-reload
+mv /disks/srvlog /disks/absent
+touch /disks/srvlog
+check "does not start without its log disk" '! systemctl start matriarch && [ "$(pid matriarch)" = 0 ]'
+rm /disks/srvlog
+mv /disks/absent /disks/srvlog
+systemctl restart matriarch matriarch-backup
+check "mounts the data disk" 'mountpoint /var/lib/matriarch'
+check "mounts the log disk" 'mountpoint /srv/log'
+check "mounts the backup disk" 'mountpoint "/srv/my backup"'
+systemctl start /var/lib/matriarch /srv/log "/srv/my backup"
+systemctl restart matriarch matriarch-backup
+check "uses these disks" '[ "$(ask get /first)" = first ] && backed_up second /disks/srvmyxbackup'
+
+declare -A before
+for unit in $units; do before[$unit]=$(pid $unit); done
+dpkg -i /later.deb
+for unit in $units; do check "an upgrade restarts $unit" 'within 20 "runs $unit" && [ "$(pid $unit)" != "${before[$unit]}" ]'; done
+systemctl stop matriarch-backup
+check "an upgrade leaves a stopped backup stopped" 'dpkg -i /later.deb && ! systemctl is-active matriarch-backup'
+systemctl start matriarch-backup
+check "a removal stops every process" 'dpkg -r matriarch && within 10 no_process'
+dpkg -i /later.deb
+for unit in $units; do check "a new installation starts $unit, which was enabled" 'within 20 "runs $unit"'; done
+check "a purge stops every process" 'dpkg --purge matriarch && within 10 no_process'
+check "a purge leaves no links to units" '! find /etc/systemd /run/systemd/generator -name "matriarch*" | grep .'
+check "a purge keeps the backup" 'grep -rqa /second /disks/srvmyxbackup'
+LOOK
+} | boot units

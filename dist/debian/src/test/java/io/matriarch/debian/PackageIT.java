@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
@@ -77,7 +78,8 @@ class PackageIT {
                 .containsKey("/usr/share/matriarch/libexec/jvm-options.sh")
                 .containsKey("/usr/share/matriarch/libexec/dns.security")
                 .containsKey("/usr/share/matriarch/monitoring/alerts.yml")
-                .containsKey("/usr/share/matriarch/monitoring/grafana.json");
+                .containsKey("/usr/share/matriarch/monitoring/grafana.json")
+                .containsKey("/usr/share/matriarch/monitoring/grafana-services.json");
     }
 
     @Test
@@ -106,6 +108,29 @@ class PackageIT {
         for (String script : new String[] {"postinst", "prerm", "postrm"}) {
             assertThat(CONTROL.get("/" + script).getMode() & 0777).as(script).isEqualTo(0755);
         }
+    }
+
+    @Test
+    void everyUnit_waitsForMountsKeepsRestartingAndIsRemoved() {
+        List<String> units = FILES.keySet().stream()
+                .filter(name -> name.endsWith(".service") && !FILES.get(name).isSymbolicLink())
+                .toList();
+        assertThat(units).hasSizeGreaterThanOrEqualTo(3).allSatisfy(unit -> {
+            String text = TEXTS.get(unit);
+            assertThat(text.substring(0, text.indexOf("[Service]")))
+                    .as(unit)
+                    .contains("\nRequiresMountsFor=/", "\nStartLimitIntervalSec=0\n");
+            for (String script : List.of("/postinst", "/prerm", "/postrm")) {
+                assertThat(TEXTS.get(script)).as(script).contains(unit.substring(unit.lastIndexOf('/') + 1));
+            }
+        });
+    }
+
+    @Test
+    void mountGenerator_isExecutable() {
+        String generator = "/lib/systemd/system-generators/matriarch-mounts";
+        assertThat(FILES).containsKey(generator);
+        assertThat(FILES.get(generator).getMode() & 0777).isEqualTo(0755);
     }
 
     /** What the unit and the scripts name must be in the package. */
