@@ -24,14 +24,17 @@ final class AgeMetrics implements AutoCloseable {
     private final long maxAgeMillis;
     private final @Nullable Path file;
     private volatile String text = "";
+    private final long startMillis;
+    private volatile long currentMillis;
     private @Nullable HttpEndpoint endpoint;
 
     /** {@code file} is null to write no file. */
-    AgeMetrics(Path directory, long maxAgeMillis, @Nullable Path file) {
+    AgeMetrics(Path directory, long maxAgeMillis, @Nullable Path file, long startMillis) {
         String path = directory.toAbsolutePath().normalize().toString();
         this.labels = "{host=" + quoted(hostName()) + ",directory=" + quoted(path) + "}";
         this.maxAgeMillis = maxAgeMillis;
         this.file = file;
+        this.startMillis = startMillis;
     }
 
     /** Identifies the backup across restarts. Prometheus's instance label does not, because a pod's address changes. */
@@ -47,17 +50,33 @@ final class AgeMetrics implements AutoCloseable {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
-    /** Starts serving {@code /metrics}, and returns the port. */
+    /** Starts serving {@code /metrics} and {@code /readyz}, and returns the port. */
     int listen(InetSocketAddress address) throws IOException {
-        HttpEndpoint started = HttpEndpoint.start(address, "/metrics", this::respond);
+        HttpEndpoint started = HttpEndpoint.start(address, "/metrics", this::respondWithMetrics);
+        started.serve("/readyz", this::respondWithReadiness);
         endpoint = started;
         return started.port();
     }
 
-    private void respond(HttpExchange exchange, boolean isBodyWanted) throws IOException {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    private void respondWithMetrics(HttpExchange exchange, boolean isBodyWanted) throws IOException {
+        respond(exchange, isBodyWanted, 200, text);
+    }
+
+    private void respondWithReadiness(HttpExchange exchange, boolean isBodyWanted) throws IOException {
+        boolean isReady = isReady(System.currentTimeMillis());
+        respond(exchange, isBodyWanted, isReady ? 200 : 503, isReady ? "ready\n" : "not ready: the backup is behind\n");
+    }
+
+    /** Returns whether this process has brought the backup up to date, and it has not become stale since. */
+    boolean isReady(long nowMillis) {
+        return currentMillis >= startMillis && nowMillis - currentMillis <= maxAgeMillis;
+    }
+
+    private static void respond(HttpExchange exchange, boolean isBodyWanted, int status, String content)
+            throws IOException {
+        byte[] body = content.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-        exchange.sendResponseHeaders(200, isBodyWanted ? body.length : -1);
+        exchange.sendResponseHeaders(status, isBodyWanted ? body.length : -1);
         if (isBodyWanted) {
             exchange.getResponseBody().write(body);
         }
@@ -79,6 +98,7 @@ final class AgeMetrics implements AutoCloseable {
                 + gauge("size_bytes", "the size of the retained snapshots and logs", Long.toString(sizeBytes));
         boolean isChanged = !next.equals(text);
         text = next;
+        currentMillis = manifest.currentMillis();
         if (file != null && isChanged) {
             Path temporary = Files.writeString(file.resolveSibling(file.getFileName() + BackupDirectory.TMP), next);
             // No warning: the next export replaces a file that a crash has lost.

@@ -124,7 +124,7 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--metrics",
             paramLabel = "HOST:PORT",
-            description = "With --follow, serve Prometheus metrics at /metrics.")
+            description = "With --follow, serve Prometheus metrics at /metrics, and a probe at /readyz.")
     private @Nullable String metricsAddress;
 
     @Option(
@@ -244,7 +244,7 @@ public final class BackupCommand implements Callable<Integer> {
         long maxAge = maxAgeMillis != null ? maxAgeMillis : isFollowing ? FOLLOW_MAX_AGE_MILLIS : ONCE_MAX_AGE_MILLIS;
         Thread hook = new Thread(this::stopAndWait, "backup-stop");
         try (BackupDirectory directory = BackupDirectory.open(root, files, report::warning);
-                AgeMetrics metrics = new AgeMetrics(root, maxAge, metricsFile)) {
+                AgeMetrics metrics = new AgeMetrics(root, maxAge, metricsFile, System.currentTimeMillis())) {
             BackupAgent created =
                     new BackupAgent(directory, source, settings, report, manifest -> export(metrics, manifest, report));
             agent = created;

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A small HTTP server that responds to GET and HEAD requests for one path. */
+/** A small HTTP server that responds to GET and HEAD requests for fixed paths. */
 public final class HttpEndpoint implements AutoCloseable {
     /** The timeout in seconds for reading a request and for writing a response. */
     private static final String LONGEST_SECONDS = "5";
@@ -42,9 +42,14 @@ public final class HttpEndpoint implements AutoCloseable {
         bound("sun.net.httpserver.maxRspTime");
         HttpEndpoint endpoint = new HttpEndpoint(HttpServer.create(address, 0));
         endpoint.server.setExecutor(endpoint.threads);
-        endpoint.server.createContext(path, exchange -> route(exchange, path, responder));
+        endpoint.serve(path, responder);
         endpoint.server.start();
         return endpoint;
+    }
+
+    /** Serves one more path. */
+    public void serve(String path, Responder responder) {
+        server.createContext(path, exchange -> route(exchange, path, responder));
     }
 
     /** Sets a timeout of the JDK's HTTP server, which reads it from a system property and has none by default. */

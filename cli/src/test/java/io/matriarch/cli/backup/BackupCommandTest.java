@@ -169,6 +169,30 @@ class BackupCommandTest {
     }
 
     @Test
+    void readiness_failsWhileTheBackupIsBehind() throws Exception {
+        startEnsemble(1, "");
+        String address = "127.0.0.1:" + FreePorts.next();
+        HttpClient http = HttpClient.newHttpClient();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz"))
+                .build();
+        try (BackupRun run = follow("--metrics", address)) {
+            run.await(() ->
+                    http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
+        }
+
+        BackupManifest manifest = BackupManifest.read(root);
+        long currentMillis = manifest.currentMillis();
+        try (AgeMetrics same = new AgeMetrics(root, 1000, null, currentMillis);
+                AgeMetrics restarted = new AgeMetrics(root, 1000, null, currentMillis + 1)) {
+            same.update(manifest);
+            restarted.update(manifest);
+            assertThat(same.isReady(currentMillis + 1000)).isTrue();
+            assertThat(same.isReady(currentMillis + 1001)).isFalse();
+            assertThat(restarted.isReady(currentMillis + 1)).isFalse();
+        }
+    }
+
+    @Test
     void onlineRestore_startsANewRangeAndKeepsTheOld() throws Exception {
         startEnsemble(1, "admin.enableServer=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=" + adminPort);
         create(2);

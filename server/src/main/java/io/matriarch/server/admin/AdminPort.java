@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * /commands/NAME     the command's response as JSON
  * /livez /readyz     probes: 200, or 503 with the reason
  * /leader            200 on the leader only
+ * /stopping          whether this server is about to stop
  * /metrics           Prometheus metrics
  * /console/          the web console, if enabled
  * </pre>
@@ -45,6 +46,7 @@ public final class AdminPort implements HttpHandler {
     private final ResponseQueue listings = new ResponseQueue();
     private final AdminSettings settings;
     private final HealthProbes health = new HealthProbes();
+    private final StopAnnouncement stop = new StopAnnouncement(System::nanoTime);
     private final DatabaseCommands databaseCommands;
     private final ConsolePage console;
     private CompletableFuture<Boolean> lastListing = CompletableFuture.completedFuture(true);
@@ -75,6 +77,7 @@ public final class AdminPort implements HttpHandler {
             case "/livez" -> health.live(running);
             case "/readyz" -> health.ready(running);
             case "/leader" -> health.leading(running);
+            case "/stopping" -> stop.answer(request, running);
             case "/metrics" -> MetricsCollector.scrape(running == null ? null : running.measured());
             default -> ConsolePage.isAt(request.path()) ? console.answer(request, running) : command(request, running);
         };

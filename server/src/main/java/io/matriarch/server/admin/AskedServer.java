@@ -11,6 +11,7 @@ import io.matriarch.server.internal.monitoring.ConnectionStatus;
 import io.matriarch.server.internal.monitoring.MonitoredServer;
 import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.server.metrics.MeasuredServer;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
@@ -137,6 +138,11 @@ public interface AskedServer extends MonitoredServer {
         /** Restores a backup that does not fit next to the current tree. {@code reserved} has the znodes that {@code rest} lacks. */
         default CompletableFuture<Zxid> restoreFromDisk(DataTree reserved, StoredZnodes rest, boolean waitsForLeases) {
             return CompletableFuture.failedFuture(new IllegalStateException("this server has no room for both trees"));
+        }
+
+        /** Transfers this server's leadership. The future completes with a line that starts with "done: " or "refused: ". */
+        default CompletableFuture<String> transferLeadership(ServerId successor) {
+            return CompletableFuture.completedFuture("refused: this server cannot transfer leadership\n");
         }
 
         /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */

@@ -21,6 +21,7 @@ import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.quorum.LearnerTraffic;
 import io.matriarch.server.quorum.QuorumLink;
 import io.matriarch.server.waiting.WaitWatch;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
@@ -188,6 +189,13 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
                     "this observer does not store the database on disk (syncEnabled=false); use another server"));
         }
         return snapshots.request(status);
+    }
+
+    @Override
+    public CompletableFuture<String> transferLeadership(ServerId successor) {
+        return core.status() == null
+                ? CompletableFuture.completedFuture("refused: this server is starting\n")
+                : source.lead(successor);
     }
 
     @Override
