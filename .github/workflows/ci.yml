@@ -28,7 +28,7 @@ jobs:
           java-version: "17"
           cache: maven
       - name: Install the optional clients
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-kazoo libzookeeper-mt-dev
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-kazoo libzookeeper-mt-dev prometheus
       - run: .ci/run
       - uses: actions/upload-artifact@v4
         if: failure()

@@ -9,27 +9,38 @@ fi
 # shellcheck disable=SC2034
 id=$((10#${BASH_REMATCH[1]} + 1))
 
-# Each call reads zoo.cfg again, because Kubernetes updates the file in running pods.
 setting() { sed -n "s/^$1=//p" "$ZOO_CONF_DIR/zoo.cfg" | tail -n 1; }
-voters() { sed -n '/:observer/d; s/^server\.\([0-9]*\)=.*/\1/p' "$ZOO_CONF_DIR/zoo.cfg"; }
 is_listed() { [ -n "$(setting "server\.$1")" ]; }
+admin_port=$(setting 'admin\.serverPort')
+commands=$(setting 'admin\.commandURL')
+commands=${commands:-/commands}
 
-# get ID PATH: prints the HTTP response of a server, or nothing. The timeout includes connecting, because a lost node sends no reset.
-get() {
-    local address port
-    address=$(setting "server\.$1")
-    port=$(setting 'admin\.serverPort')
+# The host of each server id. A caller may add servers that this pod's zoo.cfg does not list.
+declare -A hosts
+while read -r listed host; do
+    hosts[$listed]=$host
+done < <(sed -n 's/^server\.\([0-9]*\)=\([^:]*\):.*/\1 \2/p' "$ZOO_CONF_DIR/zoo.cfg")
+case $(setting 'admin\.serverAddress') in
+    '' | 0.0.0.0 | ::) hosts[$id]=127.0.0.1 ;;
+    *) hosts[$id]=$(setting 'admin\.serverAddress') ;;
+esac
+
+# request METHOD ID PATH: prints the HTTP response of a server, or nothing. The timeout includes connecting, because a lost node sends
+# no reset.
+request() {
     # shellcheck disable=SC2016
-    timeout 3 bash -c 'exec 3<> "/dev/tcp/$0/$1" && printf "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n" "$2" "$0" >&3 &&
-        cat <&3' "${address%%:*}" "${port:-8080}" "$2" 2> /dev/null || true
+    timeout 3 bash -c 'exec 3<> "/dev/tcp/$0/$1" && printf "%s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n" "$2" "$0" >&3 &&
+        cat <&3' "${hosts[$2]:-}" "${admin_port:-8080}" "$1 $3" 2> /dev/null || true
 }
 
 # is_ready ID: succeeds if the server is serving as part of a quorum.
-is_ready() { [[ $(get "$1" /readyz) == 'HTTP/1.1 200'* ]]; }
+is_ready() { [[ $(request GET "$1" /readyz) == 'HTTP/1.1 200'* ]]; }
 
-# voters_of ID: prints the voters that the server is running with, as in " 1 2 3 ". Prints nothing if the server is not serving.
-voters_of() {
-    local commands
-    commands=$(setting 'admin\.commandURL')
-    get "$1" "${commands:-/commands}/voting_view" | sed -n 's/^ *"\([0-9][0-9]*\)" : {$/ \1 /p' | tr -d '\n'
+# view_of ID: prints the id and host of each voter that the server is running with. Prints nothing if the server is not serving.
+view_of() {
+    request GET "$1" "$commands/voting_view" |
+        sed -n '/^ *"[0-9][0-9]*" : {$/ { N; s/^ *"\([0-9]*\)".*"server_addresses" : \[ "\([^"]*\):[0-9]*".*/\1 \2/p; }'
 }
+
+# voters_of ID: prints the ids alone, as in " 1  2  3 ".
+voters_of() { view_of "$1" | sed 's/\([0-9]*\) .*/ \1 /' | tr -d '\n'; }

@@ -213,7 +213,7 @@ configure() {
     chown 1000 "$work/pod$1/data"
     {
         sed -n '/^  zoo.cfg: |/,/^---/{s/^    //p}' "$here/../kubernetes/matriarch.yaml" | grep -v '^server\.'
-        for ((other = 0; other < $2; other++)); do echo "server.$((other + 1))=zk-$other:2888:3888;2181"; done
+        for ((other = 0; other < $2; other++)); do echo "server.$((other + 1))=zk-$other:2888:3888"; done
     } > "$work/pod$1/conf/zoo.cfg"
 }
 # pod ORDINAL NAME [OPTION...] [COMMAND...]

@@ -42,6 +42,7 @@ spec:
       app.kubernetes.io/name: matriarch
       app.kubernetes.io/instance: matriarch
 ---
+# The configuration of the latest release, for the backup. Each server has its own copy.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -56,14 +57,15 @@ data:
     tickTime=2000
     initLimit=10
     syncLimit=5
-    4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl
+    4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl,peer
     # Run even a single server as an ensemble, so that others can join it.
     standaloneEnabled=false
     # A pod's own DNS name might not resolve until after it starts.
     quorumListenOnAllIPs=true
-    server.1=matriarch-0.matriarch-servers.default.svc:2888:3888;2181
-    server.2=matriarch-1.matriarch-servers.default.svc:2888:3888;2181
-    server.3=matriarch-2.matriarch-servers.default.svc:2888:3888;2181
+    server.1=matriarch-0.matriarch-servers.default.svc:2888:3888
+    server.2=matriarch-1.matriarch-servers.default.svc:2888:3888
+    server.3=matriarch-2.matriarch-servers.default.svc:2888:3888
+    clientPort=2181
     autopurge.purgeInterval=24
 
 ---
@@ -113,7 +115,7 @@ metadata:
     app.kubernetes.io/name: matriarch
     app.kubernetes.io/instance: matriarch
   annotations:
-    matriarch/values: "1daf1d717e8de076"
+    matriarch/values: "d830cae51e03adeb"
 spec:
   serviceName: matriarch-servers
   replicas: 3
@@ -132,16 +134,29 @@ spec:
         app.kubernetes.io/name: matriarch
         app.kubernetes.io/instance: matriarch
       annotations:
-        # Restarts the servers when zoo.cfg changes.
-        matriarch/config: "43c1a3e0b385829b"
+        # Each pod keeps the configuration that it was created with, so a mistake reaches only the first pod of an update.
+        matriarch/zoo.cfg: |
+          dataDir=/data
+          tickTime=2000
+          initLimit=10
+          syncLimit=5
+          4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl,peer
+          # Run even a single server as an ensemble, so that others can join it.
+          standaloneEnabled=false
+          # A pod's own DNS name might not resolve until after it starts.
+          quorumListenOnAllIPs=true
+          server.1=matriarch-0.matriarch-servers.default.svc:2888:3888
+          server.2=matriarch-1.matriarch-servers.default.svc:2888:3888
+          server.3=matriarch-2.matriarch-servers.default.svc:2888:3888
+          clientPort=2181
+          autopurge.purgeInterval=24
+        matriarch/servers: "3"
         # For annotation-based Prometheus discovery.
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
       automountServiceAccountToken: false
-      # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
-      terminationGracePeriodSeconds: 630
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -149,6 +164,8 @@ spec:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
+      terminationGracePeriodSeconds: 630
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -168,26 +185,39 @@ spec:
       initContainers:
         # A newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
-          image: matriarch:0.1.0
           command: [may-join, "3"]
+          image: "matriarch:0.1.0"
           resources:
             limits:
               memory: 1Gi
             requests:
               cpu: 250m
               memory: 1Gi
-          securityContext: &confined
+          securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          volumeMounts: &volumes
+          volumeMounts:
             - {name: config, mountPath: /conf}
-            - {name: data, mountPath: /data}
-            # The server extracts its native socket library into this directory.
             - {name: tmp, mountPath: /tmp}
+            - {name: data, mountPath: /data}
       containers:
         - name: server
-          image: matriarch:0.1.0
+          image: "matriarch:0.1.0"
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 250m
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: config, mountPath: /conf}
+            - {name: tmp, mountPath: /tmp}
+            - {name: data, mountPath: /data}
           env:
             # The server id is the pod's ordinal plus 1.
             - {name: ZOO_MY_ID, value: ordinal}
@@ -197,11 +227,6 @@ spec:
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
             - {name: admin, containerPort: 8080}
-          # A deleted pod keeps running while the quorum depends on its server.
-          lifecycle:
-            preStop:
-              exec:
-                command: [may-stop, "600", /proc/1/fd/1]
           # Ready means serving, which requires a quorum. This keeps a rolling update from stopping all servers.
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
@@ -212,17 +237,16 @@ spec:
             initialDelaySeconds: 10
             periodSeconds: 10
             failureThreshold: 6
-          resources:
-            limits:
-              memory: 1Gi
-            requests:
-              cpu: 250m
-              memory: 1Gi
-          securityContext: *confined
-          volumeMounts: *volumes
+          # A deleted pod keeps running while the quorum depends on its server.
+          lifecycle:
+            preStop:
+              exec:
+                command: [may-stop, "600", /proc/1/fd/1]
       volumes:
         - name: config
-          configMap: {name: matriarch}
+          downwardAPI:
+            items:
+              - {path: zoo.cfg, fieldRef: {fieldPath: "metadata.annotations['matriarch/zoo.cfg']"}}
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

@@ -1,4 +1,6 @@
 image: matriarch:0.1.0
+# For a private registry, as in [{name: registry-login}].
+imagePullSecrets: []
 
 # The number of servers: 1, 3 or 5. Change it in steps of one, even from 1 to 3, and wait until all pods are ready after each step.
 # This guarantees that every majority of the new ensemble has all committed data.
@@ -9,8 +11,10 @@ founders: 3
 
 # How long a deleted pod keeps running while the quorum depends on its server, for example in a rolling update while another pod is down.
 stopTimeoutSeconds: 600
-# If true, helm upgrade proceeds even if restarting the last pod would lose the quorum. Set it back to false in the next upgrade.
+# If true, helm upgrade restarts or removes a server even while others are down. Set it back to false in the next upgrade.
 allowQuorumLoss: false
+# If true, new pods mount their volumes but run no server. The runbooks in docs/kubernetes.md use this.
+maintenance: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings:
 config: |
@@ -49,6 +53,27 @@ heapMegabytes: 512
 resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
+# For the servers, the backup and the commands that you run in their pods, as in [-Djute.maxbuffer=4194304]. Options for the servers
+# alone, such as an agent, belong in the variable SERVER_JVMFLAGS.
+jvmOptions: []
 
 # Two servers on the same node fail together. Set this to false only to test on a cluster with fewer nodes than servers.
 oneServerPerNode: true
+# Each of these applies to the servers. One without a labelSelector selects this release's servers.
+topologySpreadConstraints: []
+
+# These apply to the servers and the backup, and have the format of the pod or container field.
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# For the Prometheus operator (docs/monitoring.md).
+monitoring:
+  podMonitor: false
+  # The alerts cover every ensemble that Prometheus scrapes, so enable them in one release only.
+  rules: false
+  # The labels by which your Prometheus selects both objects, as in {release: kube-prometheus-stack}.
+  labels: {}

@@ -11,5 +11,5 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{- /* Identifies the input of a release, so that an upgrade that changes nothing is always allowed. */}}
 {{- define "valuesDigest" -}}
-{{ list .Chart.Version (omit .Values "allowQuorumLoss" "backup") | toJson | sha256sum | trunc 16 }}
+{{ list .Chart.Version (omit .Values "allowQuorumLoss" "backup" "monitoring") | toJson | sha256sum | trunc 16 }}
 {{- end }}

@@ -1,6 +1,12 @@
 {{- if (.Values.backup).enabled }}
 {{- /* helm upgrade --reuse-values does not apply the defaults of values that the previous chart lacked. */}}
-{{- $backup := .Values.backup -}}
+{{- $backup := .Values.backup }}
+{{- $policy := "Parallel" }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (print .Release.Name "-backup") }}
+{{- include "checkStorage" (dict "set" . "name" "backup.size" "size" ($backup.size | default "32Gi")) }}
+{{- /* The policy of an existing StatefulSet cannot be changed. NOTES.txt says how to replace it. */}}
+{{- $policy = .spec.podManagementPolicy }}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -10,6 +16,8 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}-backup
   replicas: 1
+  # With OrderedReady, an update would wait for the broken pod that it is meant to replace.
+  podManagementPolicy: {{ $policy }}
   selector:
     matchLabels: {{- include "backupLabels" . | nindent 6 }}
   template:
@@ -20,14 +28,7 @@ spec:
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
-      automountServiceAccountToken: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      {{- include "podSettings" . | nindent 6 }}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -38,7 +39,8 @@ spec:
                   matchLabels: {{- include "labels" . | nindent 20 }}
       containers:
         - name: backup
-          image: {{ .Values.image }}
+          {{- include "containerSettings" . | nindent 10 }}
+            - {name: backup, mountPath: /backup}
           # The command reads zoo.cfg again when it finds no leader, so it follows a change of replicas without a restart.
           command: [matriarch, backup, --follow, --config, /conf/zoo.cfg, --to, /backup/data, --metrics, "0.0.0.0:8080"]
           args:
@@ -48,38 +50,21 @@ spec:
             - --allow-restored
             {{- end }}
           env:
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
             - name: JVMFLAGS
-              value: -Xmx{{ .Values.heapMegabytes }}m{{ if .Values.login.secret }} -Djava.security.auth.login.config=/login/jaas.conf{{ end }}
+              value: {{ printf "-Xmx%sm %s" (include "heapMegabytes" .) (include "jvmOptions" .) | trim | quote }}
           ports:
             - {name: metrics, containerPort: 8080}
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: config, mountPath: /conf}
-            - {name: backup, mountPath: /backup}
-            {{- if .Values.tls.secret }}
-            - {name: tls, mountPath: /tls, readOnly: true}
-            {{- end }}
-            {{- if .Values.login.secret }}
-            - {name: login, mountPath: /login, readOnly: true}
-            {{- end }}
-            - {name: tmp, mountPath: /tmp}
+          # Ready means that the backup is current.
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 5
       volumes:
         - name: config
           configMap: {name: {{ .Release.Name }}}
-        {{- with .Values.tls.secret }}
-        - name: tls
-          secret: {secretName: {{ . }}}
-        {{- end }}
-        {{- with .Values.login.secret }}
-        - name: login
-          secret: {secretName: {{ . }}}
-        {{- end }}
-        - name: tmp
-          emptyDir: {}
+        {{- include "volumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata:
         name: backup

@@ -1,3 +1,5 @@
+{{- include "checkValues" . }}
+{{- include "checkUpgrade" . }}
 {{- /* helm upgrade --reuse-values does not apply the defaults of values that the previous chart lacked. */}}
 {{- $stopTimeout := int (hasKey .Values "stopTimeoutSeconds" | ternary .Values.stopTimeoutSeconds 600) -}}
 apiVersion: apps/v1
@@ -22,23 +24,24 @@ spec:
     metadata:
       labels: {{- include "labels" . | nindent 8 }}
       annotations:
-        # Restarts the servers when zoo.cfg changes.
-        matriarch/config: {{ include (print .Template.BasePath "/config.yaml") . | sha256sum | trunc 16 | quote }}
+        # Each pod keeps the configuration that it was created with, so a mistake reaches only the first pod of an update.
+        matriarch/zoo.cfg: |
+          {{- include "zooCfg" . | trim | nindent 10 }}
+        matriarch/servers: {{ .Values.replicas | quote }}
         # For annotation-based Prometheus discovery.
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
-      automountServiceAccountToken: false
+      {{- include "podSettings" . | nindent 6 }}
       # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
       terminationGracePeriodSeconds: {{ add $stopTimeout 30 }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- range . }}
+        - {{ merge (deepCopy .) (hasKey . "labelSelector" | ternary dict (dict "labelSelector" (dict "matchLabels" (include "labels" $ | fromYaml)))) | toJson }}
+        {{- end }}
+      {{- end }}
       affinity:
         podAntiAffinity:
           {{- if .Values.oneServerPerNode }}
@@ -53,36 +56,27 @@ spec:
                 topologyKey: topology.kubernetes.io/zone
                 labelSelector:
                   matchLabels: {{- include "labels" . | nindent 20 }}
+      {{- if not .Values.maintenance }}
       initContainers:
         # A newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
-          image: {{ .Values.image }}
           command: [may-join, {{ .Values.founders | quote }}]
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext: &confined
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts: &volumes
-            - {name: config, mountPath: /conf}
+          {{- include "containerSettings" . | nindent 10 }}
             - {name: data, mountPath: /data}
-            {{- if .Values.tls.secret }}
-            - {name: tls, mountPath: /tls, readOnly: true}
-            {{- end }}
-            {{- if .Values.login.secret }}
-            - {name: login, mountPath: /login, readOnly: true}
-            {{- end }}
-            # The server extracts its native socket library into this directory.
-            - {name: tmp, mountPath: /tmp}
+      {{- end }}
       containers:
         - name: server
-          image: {{ .Values.image }}
+          {{- include "containerSettings" . | nindent 10 }}
+            - {name: data, mountPath: /data}
           env:
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
             # The server id is the pod's ordinal plus 1.
             - {name: ZOO_MY_ID, value: ordinal}
-            - {name: ZK_SERVER_HEAP, value: {{ .Values.heapMegabytes | quote }}}
-            {{- if .Values.login.secret }}
-            - {name: JVMFLAGS, value: -Djava.security.auth.login.config=/login/jaas.conf}
+            - {name: ZK_SERVER_HEAP, value: {{ include "heapMegabytes" . | quote }}}
+            {{- with include "jvmOptions" . }}
+            - {name: JVMFLAGS, value: {{ quote . }}}
             {{- end }}
           ports:
             {{- if not .Values.tls.only }}
@@ -94,37 +88,32 @@ spec:
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
             - {name: admin, containerPort: 8080}
-          # A deleted pod keeps running while the quorum depends on its server.
-          lifecycle:
-            preStop:
-              exec:
-                command: [may-stop, {{ $stopTimeout | quote }}, /proc/1/fd/1]
           # Ready means serving, which requires a quorum. This keeps a rolling update from stopping all servers.
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
             periodSeconds: 5
+          {{- if .Values.maintenance }}
+          # The entrypoint writes myid. The pod is never ready, so an update does not continue to the next one.
+          args: [bash, -c, 'trap "exit 0" TERM; echo "maintenance=true, so no server runs here"; sleep infinity & wait']
+          {{- else }}
           # A server that is starting or has no quorum counts as alive, because a restart would not help.
           livenessProbe:
             httpGet: {path: /livez, port: admin}
             initialDelaySeconds: 10
             periodSeconds: 10
             failureThreshold: 6
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext: *confined
-          volumeMounts: *volumes
+          # A deleted pod keeps running while the quorum depends on its server.
+          lifecycle:
+            preStop:
+              exec:
+                command: [may-stop, {{ $stopTimeout | quote }}, /proc/1/fd/1]
+          {{- end }}
       volumes:
         - name: config
-          configMap: {name: {{ .Release.Name }}}
-        {{- with .Values.tls.secret }}
-        - name: tls
-          secret: {secretName: {{ . }}}
-        {{- end }}
-        {{- with .Values.login.secret }}
-        - name: login
-          secret: {secretName: {{ . }}}
-        {{- end }}
-        - name: tmp
-          emptyDir: {}
+          downwardAPI:
+            items:
+              - {path: zoo.cfg, fieldRef: {fieldPath: "metadata.annotations['matriarch/zoo.cfg']"}}
+        {{- include "volumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata:
         name: data

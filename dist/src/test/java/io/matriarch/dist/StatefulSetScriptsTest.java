@@ -104,7 +104,9 @@ class StatefulSetScriptsTest {
         configure(id, size);
         String volume = volume(id).toString();
         ContainerScript script = ContainerScript.start(
-                root, Map.of("HOSTNAME", "zk-" + (id - 1), "ZOO_CONF_DIR", volume, "ZOO_DATA_DIR", volume), command);
+                root,
+                Map.of("HOSTNAME", "zk-" + (id - 1), "ZOO_CONF_DIR", volume, "ZOO_DATA_DIR", volume, "TMPDIR", volume),
+                command);
         scripts.add(script);
         return script;
     }
@@ -182,16 +184,48 @@ class StatefulSetScriptsTest {
     }
 
     @Test
-    void serverThatTheQuorumNeeds_stopsAfterTheTimeoutOrAScaleDown() throws Exception {
+    void serverThatTheQuorumNeeds_stopsAfterTheTimeoutOrOnRequest() throws Exception {
         start(3, 1, 2);
         ContainerScript timed = run(2, 3, "may-stop", "1");
         assertThat(timed.exitCode()).isEqualTo(1);
         assertThat(timed.output()).contains("1 s");
 
+        assertThat(run(2, 3, "may-stop", "--now").exitCode()).as("no hook").isEqualTo(1);
+
         ContainerScript script = run(2, 3, "may-stop", "600");
         script.awaitWaiting("not serving: 3");
-        configure(2, 2);
+        assertThat(run(2, 3, "may-stop", "--now").exitCode()).isZero();
         assertThat(script.exitCode()).isZero();
+    }
+
+    @Test
+    void serversThatAreDeletedTogether_stopInTurn() throws Exception {
+        start(3, 1, 2, 3);
+        assertThat(run(2, 3, "may-stop", "600").exitCode()).isZero();
+        ContainerScript next = run(1, 3, "may-stop", "600");
+        next.awaitWaiting("stopping first: 2");
+
+        stop(2);
+        next.awaitWaiting("not serving: 2");
+        start(3, 2);
+        assertThat(next.exitCode()).isZero();
+    }
+
+    @Test
+    void removedServer_givesUpLeadership_andStaysWhileOldMembersNeedIt() throws Exception {
+        // With equal histories, the highest id leads.
+        start(4, 1, 2, 4);
+        ContainerScript removed = run(4, 4, "may-stop", "600");
+        removed.awaitWaiting("not serving: 3");
+        start(3, 3);
+        removed.awaitWaiting("being removed");
+
+        for (int id : new int[] {2, 1}) {
+            assertThat(run(id, 4, "may-stop", "600").exitCode()).isZero();
+            stop(id);
+            start(3, id);
+        }
+        assertThat(removed.exitCode()).isZero();
     }
 
     @Test

@@ -36,6 +36,12 @@ class PlainFileTest {
                 .isEmpty();
     }
 
+    /** A chart can read only its own files. */
+    @Test
+    void chart_hasTheCurrentAlerts() {
+        assertThat(Path.of("matriarch/alerts.yml")).hasSameTextualContentAs(Path.of("../../monitoring/alerts.yml"));
+    }
+
     /** The launcher selects the collector, unless JAVA_TOOL_OPTIONS does. The JVM fails to start with two collectors. */
     @Test
     void manifests_selectNoCollector() throws IOException {
@@ -103,13 +109,15 @@ class PlainFileTest {
         String service = spec.get("serviceName").getAsString();
         List<String> expected = new ArrayList<>();
         for (int ordinal = 0; ordinal < spec.get("replicas").getAsInt(); ordinal++) {
-            expected.add(
-                    "server.%d=%s-%d.%s.default.svc:2888:3888;2181".formatted(ordinal + 1, name, ordinal, service));
+            expected.add("server.%d=%s-%d.%s.default.svc:2888:3888".formatted(ordinal + 1, name, ordinal, service));
         }
         String config = manifest.only("ConfigMap")
                 .getAsJsonObject("data")
                 .get("zoo.cfg")
                 .getAsString();
+        JsonObject annotations =
+                spec.getAsJsonObject("template").getAsJsonObject("metadata").getAsJsonObject("annotations");
+        assertThat(annotations.get("matriarch/zoo.cfg").getAsString()).isEqualTo(config);
         assertThat(config.lines().filter(line -> line.startsWith("server."))).containsExactlyElementsOf(expected);
         assertThat(manifest.all("Service"))
                 .extracting(

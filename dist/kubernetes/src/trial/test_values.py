@@ -1,0 +1,85 @@
+"""Checks what the chart renders, and which values it rejects."""
+
+import json
+import unittest
+
+from api import WORK, call
+from release import cluster, sh
+
+EVERYTHING = {
+    "imagePullSecrets": [{"name": "registry"}],
+    "nodeSelector": {"pool": "quiet"},
+    "tolerations": [{"key": "dedicated", "operator": "Exists"}],
+    "priorityClassName": "system-cluster-critical",
+    "topologySpreadConstraints": [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}],
+    "jvmOptions": ["-Djute.maxbuffer=4194304", '-Dtext=a,"b":#c'],
+    "extraEnv": [{"name": "TZ", "value": "UTC"}],
+    "extraVolumes": [{"name": "scratch", "emptyDir": {}}],
+    "extraVolumeMounts": [{"name": "scratch", "mountPath": "/scratch"}],
+    "tls": {"secret": "tls", "only": True},
+    "login": {"secret": "login"},
+    "backup": {"enabled": True},
+}
+
+
+class ValuesTest(unittest.TestCase):
+    def test_manifest_is_the_rendered_chart(self):
+        sh('helm lint "$CHART"; "$CHART/../render.sh" | diff "$CHART/../matriarch.yaml" -')
+
+    def test_every_value_reaches_both_kinds_of_pod(self):
+        cluster()
+        (WORK / "values.json").write_text(json.dumps(EVERYTHING))
+        rendered = sh('helm template zk "$CHART" --values "$WORK/values.json"')
+        self.assertNotIn("2181", rendered)
+        self.assertIn("admin.snapshot.enabled=false", rendered)
+        (WORK / "rendered.yaml").write_text(rendered)
+        items = json.loads(sh('kubectl apply --dry-run=server --validate=strict -o json -f "$WORK/rendered.yaml"'))["items"]
+        backup, servers = (item["spec"]["template"] for item in items if item["kind"] == "StatefulSet")
+        self.assertEqual(servers["spec"]["topologySpreadConstraints"][0]["labelSelector"]["matchLabels"], servers["metadata"]["labels"])
+        for pod in (backup["spec"], servers["spec"]):
+            for name in ("imagePullSecrets", "nodeSelector", "tolerations", "priorityClassName"):
+                self.assertEqual(pod[name], EVERYTHING[name])
+            container = pod["containers"][0]
+            variables = {variable["name"]: variable["value"] for variable in container["env"]}
+            self.assertEqual(variables["TZ"], "UTC")
+            self.assertEqual(variables["JVMFLAGS"].split()[-2:], EVERYTHING["jvmOptions"])
+            self.assertIn(EVERYTHING["extraVolumes"][0], pod["volumes"])
+            self.assertIn(EVERYTHING["extraVolumeMounts"][0], container["volumeMounts"])
+        self.assertIsNone(call("GET", "/apis/apps/v1/namespaces/default/statefulsets/zk"))
+
+    def test_monitoring_objects(self):
+        rendered = sh('helm template zk "$CHART" --set monitoring.podMonitor=true,monitoring.rules=true,monitoring.labels.release=ops')
+        self.assertEqual(rendered.count("release: ops"), 2)
+        self.assertEqual(rendered.count("alert: "), sh('cat "$CHART/alerts.yml"').count("- alert: "))
+
+    def test_invalid_values_are_rejected(self):
+        for values, hint in {
+            "replicas=1": "founders",
+            "replicas=three": "replicas",
+            "tls.only=true": "tls.secret",
+            "tls.secret=tls,tls.only=true,config=clientPort=2181": "plaintext",
+            "heapMegabytes=1024": "1120Mi",
+            "heapMegabytes=2g,resources.limits.memory=2G": "2144Mi",
+            "jvmOptions={-Xmx2g}": "heapMegabytes",
+            "jvmOptions={-Da=b c}": "jvmOptions",
+            "extraEnv[0].name=JVMFLAGS": "jvmOptions",
+            "storage.size=8GB": "size",
+        }.items():
+            with self.subTest(values):
+                self.assertIn(hint, sh(f"helm template zk \"$CHART\" --set '{values}'", fails=True))
+
+    def test_unusual_values_are_accepted(self):
+        for values in (
+            "heapMegabytes=1400,resources.limits.memory=1.5Gi",
+            "heapMegabytes=1g,resources.limits.memory=2000000000",
+            "heapMegabytes=4096,resources.limits=null",
+            "resources=null,config=null",
+            "global.region=north,enabled=true",
+        ):
+            with self.subTest(values):
+                sh(f"helm template zk \"$CHART\" --set '{values}'")
+
+    def test_unknown_value_causes_a_warning(self):
+        cluster()
+        self.assertNotIn("WARNING", sh('helm install zk "$CHART" --dry-run=client'))
+        self.assertIn('"replicaCount" has no effect', sh('helm install zk "$CHART" --dry-run=client --set replicaCount=5'))
