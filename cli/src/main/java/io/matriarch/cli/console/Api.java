@@ -160,8 +160,8 @@ final class Api {
                 : streams.changes(reader(request), path, lastId, false);
     }
 
-    /** Handles the endpoints that need no ZooKeeper session; returns null for all others. */
-    private @Nullable JsonNode ofServers(String what, HttpRequest request) throws ApiException {
+    /** Handles the endpoints that work without a ZooKeeper session; returns null for all others. */
+    private @Nullable JsonNode ofServers(String what, HttpRequest request) throws ApiException, InterruptedException {
         return switch (what) {
             case "openapi.json" -> description();
             case "overview" ->
@@ -173,28 +173,39 @@ final class Api {
             case "playground" -> play(request);
             case "load" -> load(request);
             case "members" -> observation.outlook().members();
-            case "elections" ->
-                mapper.createObjectNode()
-                        .set("elections", observation.chronicle().list());
-            case "sessions" ->
-                clients.json(parameter(request, "find", ""), "true".equals(request.parameter("watches")))
-                        .put("mayEnd", mayWrite && clients.mayEnd());
+            case "elections" -> observation.elections();
+            case "sessions" -> sessions(request);
             default -> what.startsWith(ELECTION) ? election(what.substring(ELECTION.length())) : null;
         };
     }
 
-    private JsonNode load(HttpRequest request) throws ApiException {
-        int limit = number(request, "limit", 10);
-        if (limit < 1 || limit > EnsembleLoad.MAX_ROWS) {
-            throw ApiException.badRequest("limit must be between 1 and " + EnsembleLoad.MAX_ROWS + ", not " + limit);
+    private JsonNode sessions(HttpRequest request) throws ApiException, InterruptedException {
+        Clients.Query query = new Clients.Query(
+                parameter(request, "find", ""),
+                count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),
+                "true".equals(request.parameter("watches")));
+        VisiblePaths visible = new VisiblePaths(callers, reader(request));
+        return withOmission(clients.json(query, visible).put("mayEnd", mayWrite && clients.mayEnd()), visible);
+    }
+
+    private static JsonNode withOmission(ObjectNode response, VisiblePaths visible) {
+        String omission = visible.omission();
+        if (omission != null) {
+            response.withArrayProperty("omissions").add(omission);
         }
+        return response;
+    }
+
+    private JsonNode load(HttpRequest request) throws ApiException, InterruptedException {
+        int limit = count(request, "limit", 10, EnsembleLoad.MAX_ROWS);
         Usage.Measure measure;
         try {
             measure = EnsembleLoad.measure(parameter(request, "sort", "requests"));
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest("sort: " + e.getMessage());
         }
-        return observation.load().json(measure, limit);
+        VisiblePaths visible = new VisiblePaths(callers, reader(request));
+        return withOmission(observation.load(measure, limit, visible), visible);
     }
 
     private JsonNode play(HttpRequest request) throws ApiException {
@@ -312,6 +323,14 @@ final class Api {
         } catch (NumberFormatException e) {
             throw ApiException.badRequest(name + " must be an integer, not '" + text + "'");
         }
+    }
+
+    private static int count(HttpRequest request, String name, int otherwise, int max) throws ApiException {
+        int count = number(request, name, otherwise);
+        if (count < 1 || count > max) {
+            throw ApiException.badRequest(name + " must be between 1 and " + max + ", not " + count);
+        }
+        return count;
     }
 
     // --- responses ---

@@ -72,7 +72,8 @@ record CandidateQueue(String path, List<Candidate> all, int size) {
         return leaderAmong(client, path, order(client.getChildren(path, false)));
     }
 
-    private static CandidateQueue leaderAmong(ZooKeeper client, String path, List<String> names) {
+    private static CandidateQueue leaderAmong(ZooKeeper client, String path, List<String> names)
+            throws KeeperException {
         List<Candidate> leader = List.of();
         for (int i = 0; i < Math.min(names.size(), MAX_SHOWN) && leader.isEmpty(); i++) {
             leader = fetch(client, path, names.subList(i, i + 1));
@@ -80,29 +81,41 @@ record CandidateQueue(String path, List<Candidate> all, int size) {
         return new CandidateQueue(path, leader, names.size());
     }
 
-    /** Leaves out the candidates that are gone or cannot be read. */
-    private static List<Candidate> fetch(ZooKeeper client, String path, List<String> names) {
-        List<CompletableFuture<@Nullable Candidate>> asked = new ArrayList<>();
+    /**
+     * Leaves out the candidates that are gone, and the waiting ones that cannot be read.
+     *
+     * @throws KeeperException if the first candidate cannot be read, because its successor would pass for the leader
+     */
+    private static List<Candidate> fetch(ZooKeeper client, String path, List<String> names) throws KeeperException {
+        record Response(KeeperException.Code code, @Nullable Candidate candidate) {}
+        List<CompletableFuture<Response>> asked = new ArrayList<>();
         for (String name : names) {
-            CompletableFuture<@Nullable Candidate> found = new CompletableFuture<>();
+            CompletableFuture<Response> found = new CompletableFuture<>();
             client.getData(
-                    path + "/" + name,
+                    child(path, name),
                     false,
-                    (code, at, context, data, stat) -> found.complete(
+                    (code, at, context, data, stat) -> found.complete(new Response(
+                            KeeperException.Code.get(code),
                             code == KeeperException.Code.OK.intValue()
                                     ? new Candidate(name, data == null ? Bytes.EMPTY : Bytes.wrap(data), stat)
-                                    : null),
+                                    : null)),
                     null);
             asked.add(found);
         }
         List<Candidate> all = new ArrayList<>();
-        for (CompletableFuture<@Nullable Candidate> one : asked) {
-            Candidate candidate = one.join();
-            if (candidate != null) {
-                all.add(candidate);
+        for (CompletableFuture<Response> one : asked) {
+            Response response = one.join();
+            if (response.candidate() != null) {
+                all.add(response.candidate());
+            } else if (all.isEmpty() && response.code() != KeeperException.Code.NONODE) {
+                throw KeeperException.create(response.code(), path);
             }
         }
         return all;
+    }
+
+    private static String child(String path, String name) {
+        return (path.equals("/") ? "" : path) + "/" + name;
     }
 
     @Nullable
@@ -122,7 +135,7 @@ record CandidateQueue(String path, List<Candidate> all, int size) {
 
     void into(ObjectNode node, Candidate candidate) {
         node.put("name", candidate.name())
-                .put("path", path + "/" + candidate.name())
+                .put("path", child(path, candidate.name()))
                 .put("session", ZnodeJson.hex(candidate.stat().getEphemeralOwner()))
                 .put("token", Long.toString(candidate.stat().getCzxid()))
                 .put("sinceMillis", candidate.stat().getCtime());

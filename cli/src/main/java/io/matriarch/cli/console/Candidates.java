@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +140,7 @@ final class Candidates {
 
     // --- search ---
 
-    private Found search(ZooKeeper client) {
+    private Found search(ZooKeeper client) throws KeeperException {
         long id = client.getSessionId();
         synchronized (found) {
             found.values().removeIf(old -> System.nanoTime() - old.atNanos() > SEARCH_NANOS);
@@ -158,11 +160,13 @@ final class Candidates {
                 asked.put(path, children(client, path));
             }
             searched += asked.size();
+            for (CompletableFuture<Children> answer : asked.values()) {
+                answer.join().requireResponse();
+            }
             asked.forEach((path, answer) -> {
                 Children children = answer.join();
                 if (children.areCandidates()) {
                     elections.add(path);
-                    return;
                 }
                 // Search only the first children of a large parent, whose children are usually alike.
                 isWhole[0] &= children.count() <= MAX_CHILDREN;
@@ -181,13 +185,35 @@ final class Candidates {
         return here;
     }
 
-    /** The part of a list of children that the search needs, so that it does not hold hundreds of long lists at once. */
-    private record Children(boolean areCandidates, int count, List<String> first) {
-        static Children of(List<String> names) {
+    /**
+     * The part of a list of children that the search needs, so that it does not hold hundreds of long lists at once.
+     *
+     * @param count the number of children that are not named like candidates
+     * @param first the first of those
+     */
+    private record Children(Code code, boolean areCandidates, int count, List<String> first) {
+        static Children of(Code code, List<String> names) {
+            Set<String> candidates = Set.copyOf(CandidateQueue.order(names));
             return new Children(
-                    !CandidateQueue.order(names).isEmpty(),
-                    names.size(),
-                    names.stream().sorted().limit(MAX_CHILDREN).toList());
+                    code,
+                    !candidates.isEmpty(),
+                    names.size() - candidates.size(),
+                    names.stream()
+                            .filter(name -> !candidates.contains(name))
+                            .sorted()
+                            .limit(MAX_CHILDREN)
+                            .toList());
+        }
+
+        /** An outage must not look like a tree without elections. */
+        void requireResponse() throws KeeperException {
+            if (code == Code.CONNECTIONLOSS
+                    || code == Code.SESSIONEXPIRED
+                    || code == Code.AUTHFAILED
+                    || code == Code.SESSIONCLOSEDREQUIRESASLAUTH
+                    || code == Code.REQUESTTIMEOUT) {
+                throw KeeperException.create(code);
+            }
         }
     }
 
@@ -196,7 +222,8 @@ final class Candidates {
         client.getChildren(
                 path,
                 false,
-                (code, asked, context, names) -> found.complete(Children.of(names == null ? List.of() : names)),
+                (code, asked, context, names) ->
+                        found.complete(Children.of(Code.get(code), names == null ? List.of() : names)),
                 null);
         return found;
     }

@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists connected clients, busiest first and the console itself last. The data comes from {@code cons} and {@code dump}. */
@@ -24,6 +24,7 @@ final class Clients {
     private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
 
     private static final int MAX_LISTED = 1000;
+    static final int MAX_EPHEMERALS = 100;
 
     /** Watches are reported for at most this many sessions, because listing them is expensive for a server. */
     private static final int MAX_WATCHING = 10;
@@ -34,10 +35,29 @@ final class Clients {
     private final SessionPool ownSessions;
     private final @Nullable PageServer server;
     private final JsonMapper mapper = new JsonMapper();
-    private final CachedValue<List<Client>> clients = new CachedValue<>(2_000, this::read);
+    private final CachedValue<Listing> listing = new CachedValue<>(2_000, this::read);
     private Map<String, Client> before = Map.of();
-    private List<String> untold = List.of();
-    private Map<String, List<String>> ephemerals = Map.of();
+
+    /**
+     * The result of one poll, before any ACL is applied.
+     *
+     * @param untold the servers that rejected {@code cons}
+     */
+    private record Listing(
+            List<Client> clients,
+            SessionPaths ephemerals,
+            Map<String, Integer> positions,
+            List<String> untold,
+            List<String> omissions) {}
+
+    /**
+     * A request for the list.
+     *
+     * @param find a substring of the address, the session id or a visible ephemeral path
+     * @param maxEphemerals the number of paths to list for each session
+     * @param isWatching whether to include the watches of the first few matches
+     */
+    record Query(String find, int maxEphemerals, boolean isWatching) {}
 
     /** One connection. {@code requests} is the rate per second since the previous poll, or -1 on the first poll. */
     private record Client(String address, String server, Map<String, String> fields, long atNanos, double requests) {
@@ -58,11 +78,11 @@ final class Clients {
         this.server = server;
     }
 
-    private List<Client> read() throws ApiException {
+    private Listing read() throws ApiException {
         EnsembleOverview outlook = observation.outlook();
         List<Client> found = new ArrayList<>();
         List<String> silent = new ArrayList<>();
-        Map<String, List<String>> owned = null;
+        String dump = null;
         for (Address server : outlook.answering()) {
             String answer = observation.ask(server, "cons");
             if (answer == null) {
@@ -75,17 +95,22 @@ final class Clients {
                     found.add(client(parts.group(1), server.toString(), parts.group(2)));
                 }
             });
-            String dump = owned == null ? observation.ask(server, "dump") : null;
-            owned = dump == null ? owned : owners(dump);
+            dump = dump == null ? observation.ask(server, "dump") : dump;
         }
         found.removeIf(client -> client.session().isEmpty());
         found.sort(Comparator.comparingDouble(Client::requests).reversed().thenComparing(Client::address));
         Map<String, Client> now = new HashMap<>();
         found.forEach(client -> now.put(client.session(), client));
         before = now;
-        untold = silent;
-        ephemerals = owned == null ? Map.of() : owned;
-        return found;
+        List<String> omissions = new ArrayList<>(outlook.omissions());
+        if (!silent.isEmpty()) {
+            omissions.add("No client list from " + String.join(", ", silent) + ". Add cons to 4lw.commands.whitelist.");
+        }
+        if (dump == null && silent.size() < outlook.answering().size()) {
+            omissions.add("No server lists its ephemeral znodes. Add dump to 4lw.commands.whitelist.");
+        }
+        SessionPaths ephemerals = new SessionPaths(dump == null ? "" : dump);
+        return new Listing(found, ephemerals, ephemerals.positions(), silent, omissions);
     }
 
     private Client client(String address, String server, String text) {
@@ -106,59 +131,63 @@ final class Clients {
                 address, server, fields, now.atNanos(), (now.field("recved") - last.field("recved")) / seconds);
     }
 
-    /** Parses the output of {@code dump} into paths by session id. */
-    private static Map<String, List<String>> owners(String dump) {
-        Map<String, List<String>> owners = new TreeMap<>();
-        String owner = "";
-        for (String line : dump.lines().toList()) {
-            if (line.startsWith("0x") && line.endsWith(":")) {
-                owner = line.substring(0, line.length() - 1);
-            } else if (line.startsWith("\t/") && !owner.isEmpty()) {
-                owners.computeIfAbsent(owner, none -> new ArrayList<>()).add(line.substring(1));
-            } else {
-                owner = "";
-            }
-        }
-        return owners;
-    }
-
-    /**
-     * Returns the clients whose address, session id or ephemeral paths contain {@code find}.
-     *
-     * @param isWatching whether to include the watches of the first few matches
-     */
-    ObjectNode json(String find, boolean isWatching) throws ApiException {
-        List<Client> all = new ArrayList<>(clients.get());
+    /** Returns the clients that match the query, with the paths that the caller may see. */
+    ObjectNode json(Query query, VisiblePaths visible) throws ApiException, InterruptedException {
+        Listing now = listing.get();
+        // The search must not confirm a hidden name, so it sees only visible paths.
+        Set<String> hits = query.find().isEmpty()
+                ? Set.of()
+                : Set.copyOf(visible.ofRecent(now.clients().stream()
+                        .flatMap(client -> now.ephemerals().of(client.session()).stream())
+                        .filter(path -> path.contains(query.find()))
+                        .toList()));
         Set<String> own = ownSessions.sessionIds();
-        all.sort(Comparator.comparing(client -> own.contains(client.session())));
-        Map<String, List<String>> owned = ephemerals;
-        ObjectNode root = mapper.createObjectNode();
-        root.put("total", all.size());
+        List<Client> matching = now.clients().stream()
+                .filter(client -> client.address().contains(query.find())
+                        || client.session().contains(query.find())
+                        || now.ephemerals().of(client.session()).stream().anyMatch(hits::contains))
+                .sorted(Comparator.comparing(client -> own.contains(client.session())))
+                .toList();
+        List<Client> listed = first(matching, MAX_LISTED);
+        visible.check(listed.stream()
+                .flatMap(client -> first(now.ephemerals().of(client.session()), query.maxEphemerals()).stream())
+                .toList());
+        ObjectNode root = mapper.createObjectNode().put("total", now.clients().size());
         root.put(
                 "consoleSessions",
-                all.stream().filter(client -> own.contains(client.session())).count());
+                now.clients().stream()
+                        .filter(client -> own.contains(client.session()))
+                        .count());
         ArrayNode list = root.putArray("sessions");
-        int matching = 0;
-        for (Client client : all) {
-            List<String> paths = owned.getOrDefault(client.session(), List.of());
-            boolean isWanted = client.address().contains(find)
-                    || client.session().contains(find)
-                    || paths.stream().anyMatch(path -> path.contains(find));
-            matching += isWanted ? 1 : 0;
-            if (isWanted && matching <= MAX_LISTED) {
-                one(list.addObject().put("console", own.contains(client.session())), client, paths);
-                if (isWatching && matching <= MAX_WATCHING) {
-                    watches((ObjectNode) list.get(matching - 1), client);
-                }
+        for (Client client : listed) {
+            ObjectNode node = list.addObject().put("console", own.contains(client.session()));
+            one(node, client);
+            List<String> owned = now.ephemerals().of(client.session());
+            List<String> checked = first(owned, query.maxEphemerals());
+            List<String> readable = visible.ofRecent(checked);
+            List<String> shown = Stream.concat(owned.stream().filter(hits::contains), readable.stream())
+                    .distinct()
+                    .limit(query.maxEphemerals())
+                    .toList();
+            shown.forEach(node.putArray("ephemerals")::add);
+            ArrayNode positions = node.putArray("positions");
+            shown.forEach(path -> positions.add(now.positions().get(path)));
+            node.put("ephemeralCount", owned.size()).put("hiddenEphemerals", checked.size() - readable.size());
+            if (query.isWatching() && list.size() <= MAX_WATCHING) {
+                watches(node, client, visible);
             }
         }
-        root.put("matching", matching);
-        ArrayNode silent = root.putArray("notTold");
-        untold.forEach(silent::add);
+        root.put("matching", matching.size());
+        now.untold().forEach(root.putArray("notTold")::add);
+        now.omissions().forEach(root.putArray("omissions")::add);
         return root;
     }
 
-    private static void one(ObjectNode node, Client client, List<String> paths) {
+    private static <T> List<T> first(List<T> all, int limit) {
+        return all.subList(0, Math.min(limit, all.size()));
+    }
+
+    private static void one(ObjectNode node, Client client) {
         node.put("client", client.address())
                 .put("session", client.session())
                 .put("server", client.server())
@@ -169,26 +198,25 @@ final class Clients {
                 .put("latencyMillis", client.field("avglat"))
                 .put("maxLatencyMillis", client.field("maxlat"))
                 .put("queued", client.field("queued"));
-        ArrayNode owned = node.putArray("ephemerals");
-        paths.stream().limit(100).forEach(owned::add);
-        node.put("ephemeralCount", paths.size());
     }
 
     /** Adds the client's watches to {@code node}, or null if its server does not report them. */
-    private void watches(ObjectNode node, Client client) {
+    private void watches(ObjectNode node, Client client, VisiblePaths visible) throws InterruptedException {
         List<String> paths = null;
         if (server != null) {
             paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
         }
         String answer = paths == null ? observation.ask(Address.parse(client.server()), "wchc") : null;
         if (answer != null && !answer.contains("not in the whitelist")) {
-            paths = owners(answer.replaceAll("(?m)^(0x\\w+)$", "$1:")).getOrDefault(client.session(), List.of());
+            paths = new SessionPaths(answer).of(client.session());
         }
         if (paths == null) {
             node.putNull("watches");
         } else {
-            ArrayNode watched = node.putArray("watches");
-            paths.stream().limit(MAX_WATCHES).forEach(watched::add);
+            List<String> checked = first(paths, MAX_WATCHES);
+            List<String> shown = visible.ofWatched(checked);
+            shown.forEach(node.putArray("watches")::add);
+            node.put("hiddenWatches", checked.size() - shown.size());
         }
     }
 

@@ -1,6 +1,8 @@
 package io.matriarch.cli.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
@@ -10,6 +12,7 @@ import io.matriarch.cli.ensemble.status.EnsembleOverview;
 import io.matriarch.cli.ensemble.top.EnsembleLoad;
 import io.matriarch.cli.ensemble.top.LoadQuery;
 import io.matriarch.cli.explain.ElectionHistory;
+import io.matriarch.server.internal.load.Usage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,10 +70,43 @@ final class EnsembleMonitor {
         return outlook.get();
     }
 
-    /** Returns the busiest clients and paths. Blocks for the second that the servers need to measure them. */
-    EnsembleLoad load() throws ApiException {
-        outlook(); // discovers the members
-        return load.get();
+    /** Returns the response for the {@code load} endpoint. Blocks for the second that the servers need to measure their load. */
+    ObjectNode load(Usage.Measure measure, int limit, VisiblePaths visible) throws ApiException, InterruptedException {
+        EnsembleOverview now = outlook(); // discovers the members
+        ObjectNode root = load.get().json(measure, limit);
+        JsonNode ranked = root.path("paths");
+        // The row of a subtree, /a/**, is checked like a child of /a.
+        List<String> readable = visible.ofRecent(ranked.findValuesAsText("name"));
+        ArrayNode shown = root.putArray("paths");
+        for (JsonNode row : ranked) {
+            if (readable.contains(row.path("name").asText())) {
+                shown.add(row);
+            }
+        }
+        root.put("hiddenPaths", ranked.size() - shown.size());
+        ArrayNode omissions = omissions(root, now);
+        for (JsonNode missing : root.path("missing")) {
+            String server = missing.path("server").asText();
+            if (now.answering().stream().anyMatch(address -> address.toString().equals(server))) {
+                omissions.add(
+                        server + " is not included: " + missing.path("reason").asText() + ".");
+            }
+        }
+        return root;
+    }
+
+    /** Returns the response for the {@code elections} endpoint. */
+    ObjectNode elections() throws ApiException {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        root.set("elections", chronicle().list());
+        omissions(root, outlook());
+        return root;
+    }
+
+    private static ArrayNode omissions(ObjectNode response, EnsembleOverview now) {
+        ArrayNode omissions = response.putArray("omissions");
+        now.omissions().forEach(omissions::add);
+        return omissions;
     }
 
     ElectionHistory chronicle() throws ApiException {
@@ -125,6 +161,7 @@ final class EnsembleMonitor {
         root.set("lastElection", elections.isEmpty() ? null : elections.get(0));
         root.set("reigns", past.leaderships());
         root.set("runs", past.runs());
+        omissions(root, now);
         hour.into(root.putObject("hour"));
         return root;
     }

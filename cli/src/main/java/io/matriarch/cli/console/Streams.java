@@ -187,6 +187,8 @@ final class Streams {
                 }
             } catch (KeeperException.NoNodeException e) {
                 // The election has no candidates yet.
+            } catch (KeeperException.NoAuthException e) {
+                node.put("error", e.code().name()); // silence would leave the previous leader in place
             } catch (KeeperException e) {
                 return; // the next change or reconnection retries
             } catch (InterruptedException e) {

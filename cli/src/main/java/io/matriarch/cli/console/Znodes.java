@@ -176,7 +176,7 @@ final class Znodes {
             ZnodeJson.data(node, child.data());
         }
         ZnodeJson.stat(node, child.stat());
-        return node;
+        return node.put("readable", true);
     }
 
     /** Reads a child asynchronously, so that the requests for a page are pipelined. The result is null if the znode was deleted. */
@@ -192,7 +192,7 @@ final class Znodes {
                             ZnodeJson.data(node, data);
                             ZnodeJson.stat(node, stat);
                         }
-                        found.complete(code == KeeperException.Code.NONODE.intValue() ? null : node);
+                        found.complete(outcome(node, code));
                     },
                     null);
         } else {
@@ -203,11 +203,17 @@ final class Znodes {
                         if (code == KeeperException.Code.OK.intValue()) {
                             ZnodeJson.stat(node, stat);
                         }
-                        found.complete(code == KeeperException.Code.NONODE.intValue() ? null : node);
+                        found.complete(outcome(node, code));
                     },
                     null);
         }
         return found;
+    }
+
+    private static @Nullable ObjectNode outcome(ObjectNode node, int code) {
+        return code == KeeperException.Code.NONODE.intValue()
+                ? null
+                : node.put("readable", code != KeeperException.Code.NOAUTH.intValue());
     }
 
     /** Returns the sorted names of the children. Reuses a cached list if it is still valid. */

@@ -41,6 +41,25 @@ public final class EnsembleOverview {
                 .toList();
     }
 
+    /** Returns a sentence for each reason why {@link #answering} is not the whole ensemble. */
+    public List<String> omissions() {
+        List<String> omissions = new ArrayList<>();
+        if (HealthSummary.hasUnknownMembers(ensemble)) {
+            omissions.add(HealthSummary.unqueried(ensemble) + " Only the known servers are included."
+                    + " List all servers in --servers of 'matriarch console', or add their client addresses to the"
+                    + " server lines.");
+        }
+        List<String> down = ensemble.servers().stream()
+                .filter(server -> server.failure() != null)
+                .map(server -> server.address().toString())
+                .toList();
+        if (!down.isEmpty()) {
+            omissions.add(String.join(", ", down)
+                    + (down.size() == 1 ? " does not respond and is" : " do not respond and are") + " not included.");
+        }
+        return omissions;
+    }
+
     /** Returns the addresses of the servers that keep an election journal. */
     public List<Address> withJournal() {
         return ensemble.servers().stream()
@@ -103,7 +122,9 @@ public final class EnsembleOverview {
      */
     public ObjectNode json(List<Long> took) {
         FailoverForecast forecast = FailoverForecast.afterPast(ensemble, took);
-        List<String> concerns = EnsembleWarnings.of(ensemble, forecast);
+        List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream()
+                .map(warning -> warning.replace(", or use --config", "")) // the console has no such option
+                .toList();
         FaultTolerance seats = seats();
         ObjectNode root = verdict(HealthSummary.of(ensemble, seats, concerns));
         seats(root.putObject("seats"), seats);

@@ -36,7 +36,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
         }
         ServerReport leader = ensemble.leader();
         boolean isLed = leader != null || ensemble.isLedByAnother();
-        if (isLed && ensemble.unaskedCount() > 0) {
+        if (isLed && hasUnknownMembers(ensemble)) {
             return partial(ensemble, concerns);
         }
         return leader == null ? leaderless(ensemble, seats) : led(ensemble, leader, seats, concerns);
@@ -46,8 +46,11 @@ record HealthSummary(String say, String means, @Nullable String level) {
     static HealthSummary ofMembers(EnsembleReport ensemble, FaultTolerance seats) {
         String rule = "A write needs " + number(seats.needed()) + " of " + number(seats.voters()) + " voters.";
         boolean isLed = ensemble.leader() != null || ensemble.isLedByAnother();
-        if (isLed && ensemble.unaskedCount() > 0) {
-            return new HealthSummary("The fault tolerance is unknown.", unqueried(ensemble) + " " + rule, null);
+        if (isLed && hasUnknownMembers(ensemble)) {
+            return new HealthSummary(
+                    "The fault tolerance is unknown.",
+                    unqueried(ensemble) + (ensemble.configuration() == null ? "" : " " + rule),
+                    null);
         } else if (!isLed && !ensemble.isStandalone() && ensemble.configuration() == null) {
             return new HealthSummary("No responding server has a leader.", "The membership is unknown.", "bad");
         } else if (seats.mayFail() >= 0) {
@@ -71,7 +74,16 @@ record HealthSummary(String say, String means, @Nullable String level) {
                 hasProblem ? "Needs attention." : "Serving.", leads + unqueried(ensemble), hasProblem ? "warn" : null);
     }
 
-    private static String unqueried(EnsembleReport ensemble) {
+    /** Returns whether the ensemble has members whose client addresses are unknown, or whether even their number is unknown. */
+    static boolean hasUnknownMembers(EnsembleReport ensemble) {
+        return ensemble.lacksAddresses()
+                && (ensemble.configuration() != null || !(ensemble.isStandalone() || ensemble.isUnreachable()));
+    }
+
+    static String unqueried(EnsembleReport ensemble) {
+        if (ensemble.configuration() == null) {
+            return "The other members are unknown.";
+        }
         int count = ensemble.unaskedCount();
         return count == 1
                 ? "The client address of one member is unknown."
