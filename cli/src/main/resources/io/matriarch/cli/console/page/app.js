@@ -2,15 +2,17 @@
 import { ask, signIn } from './api.js';
 import candidates from './candidates.js';
 import { question, setWritable } from './dialog.js';
-import { $, h, item, link, render } from './dom.js';
+import { $, brief, h, item, link, render } from './dom.js';
 import elections from './elections.js';
+import { icon } from './icons.js';
 import loadView from './load.js';
 import members from './members.js';
 import overview from './overview.js';
 import playground from './playground.js';
 import sessions from './sessions.js';
+import { visible } from './text.js';
 import tree from './tree.js';
-import { answer, capital, copyable } from './words.js';
+import { answer, capital, copyable, health } from './words.js';
 
 // Each view is created from the rest of the URL. load() fetches data, draw() renders it, and `every` is the poll interval in ms.
 const VIEWS = { overview, elections, candidates, tree, sessions, load: loadView, members, playground };
@@ -79,7 +81,7 @@ function show() {
 let ensembleName = 'Matriarch';
 /** Shows the ensemble's name, except in the playground, whose servers could be mistaken for the ensemble's. */
 function showName() {
-  const name = document.body.matches('[data-simulation]') ? 'Simulation' : ensembleName;
+  const name = document.body.matches('[data-simulation]') ? 'Simulation' : visible(ensembleName);
   $('#name').textContent = name;
   document.title = `${name} · ${VIEWS[parts()[0]] ? parts()[0] : 'overview'}`;
 }
@@ -90,12 +92,15 @@ async function watch() {
   clearTimeout(watching);
   const isOverview = ['overview', 'elections', 'playground', ''].includes(parts()[0]);
   try {
-    const { name, say, level, writable } = await ask('overview');
+    const data = await ask('overview');
+    const { name, say, level, writable } = data;
+    render($('#health'), h('span', { title: say }, icon(health(data))));
     setWritable(writable);
     ensembleName = name;
     showName();
-    render($('#alarm'), ...(level && !isOverview ? [h(`p.alarm.${level}`, link('overview', say))] : []));
+    render($('#alarm'), ...(level && !isOverview ? [h(`p.alarm.${level}`, icon(level), link('overview', say))] : []));
   } catch {
+    render($('#health'));
     render($('#alarm'));
   }
   watching = setTimeout(watch, document.hidden ? 60000 : 5000);
@@ -107,7 +112,7 @@ $('#user').addEventListener('click', () => {
   question('Sign in to the ensemble', [h('p.hint', 'Same as addauth digest. The password is kept only in this tab.'),
     user, password], 'Sign in', () => {
     signIn(user.value, password.value);
-    $('#user').textContent = user.value || 'Sign in';
+    $('#user').textContent = visible(user.value) || 'Sign in';
     load(view);
   });
 });
@@ -122,7 +127,7 @@ async function find() {
     const all = [...(wanted.startsWith('/') ? [['Znode', wanted, `tree${wanted}`], ['Sessions', `owning ${wanted}`, `sessions/${wanted}`]] : []),
       ...known.filter((one) => one.join(' ').toLowerCase().includes(wanted.toLowerCase()))];
     $('#find ul').replaceChildren(...all.slice(0, 9).map(([kind, words, to]) =>
-      h('li', item(to, false, h('small', kind), h('span', words)))));
+      h('li', item(to, false, h('small', kind), brief(words, 64)))));
   };
   list();
   const { sessions: clients } = wanted ? await ask('sessions', { find: wanted }).catch(() => ({ sessions: [] })) : { sessions: [] };

@@ -1,12 +1,13 @@
 // The Candidates view: leader elections among client applications.
 import { ask } from './api.js';
-import { h, item, link, path, picture, table } from './dom.js';
+import { brief, h, item, link, path, picture, table } from './dom.js';
 import { leadLine } from './lead.js';
+import { shorten } from './text.js';
 import { answer, copyable, day, figure, moment, plural, since } from './words.js';
 
 /** Labels a candidate with its data if that is short, printable text, and otherwise with the end of its znode name. */
 export const nameOf = ({ data, encoding, name }) =>
-  (data && encoding === 'utf-8' && data.length < 60 && !/[\0-\x1f]/.test(data) ? data : name.slice(-24));
+  (data && encoding === 'utf-8' && data.length < 60 && !/[\0-\x1f]/.test(data) ? data : shorten(name, 28));
 
 const strip = (reigns, from, now) => picture(9, null, (width) => reigns.map((one, i) => {
   const [start, stop] = [one.fromMillis, i === reigns.length - 1 ? now : one.toMillis].map((time) => ((time - from) / Math.max(1, now - from)) * width);
@@ -44,10 +45,11 @@ export default (parts) => {
           complete ? '' : 'The tree is large: only its top levels were searched.'),
         table('picks', ['Election', 'Leader', 'Candidate for', `Since ${day(from)}`, '#Changes|Leader changes since the console started',
           '#Waiting'], elections.map((one) => [{ 'aria-selected': String(one.path === chosen.path) },
-          item(`candidates${one.path}`, false, one.path), nameOf(one.leader), since(one.leader.sinceMillis),
+          item(`candidates${one.path}`, false, brief(one.path)), nameOf(one.leader), since(one.leader.sinceMillis),
           strip(one.reigns, from, now), one.reigns.length - 1, one.candidates - 1])),
         h('div.chosen',
-          h('div', h('h2', leader ? `${nameOf(leader)} is the leader of ${chosen.path}.` : `${chosen.path} has no leader.`),
+          h('div', h('h2', leader ? [brief(nameOf(leader)), ' is the leader of ', brief(chosen.path), '.']
+            : [brief(chosen.path), ' has no leader.']),
             leader && h('p', 'Fencing token ', h('b', leader.token), '. Reject requests that carry a lower token.')),
           h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} waiting. `, link(`tree${chosen.path}`, 'Show znodes'))),
         table('servers', ['Candidate', 'State', `Leader history since ${day(from)}`, '#Token', 'Joined', 'Session'],

@@ -1,7 +1,10 @@
 // Dialogs that modify a znode. Each write passes the expected version, so it cannot overwrite a concurrent change.
 import { ask } from './api.js';
 import { change, question } from './dialog.js';
+import { textDifferences } from './differences.js';
 import { address, h } from './dom.js';
+import { notice } from './icons.js';
+import { shorten, visible } from './text.js';
 import { capital, permissions, plural } from './words.js';
 
 const field = (label, text = '') => {
@@ -9,6 +12,7 @@ const field = (label, text = '') => {
   area.value = text;
   return area;
 };
+const named = (path) => shorten(path, 120);
 const tell = ({ message }) => question('Nothing was changed.', h('p', `${capital(message)}.`), 'Close', () => {});
 
 /** Writes the data. On a version conflict, shows both versions. */
@@ -20,7 +24,9 @@ async function write(path, text, version, done) {
     if (refusal.code !== 'BADVERSION') return tell(refusal);
     const now = await ask('znode', { path });
     const mine = field('Your data', text);
-    question(`${path} was modified by another client.`, [h('p.hint', `Current data (version ${now.version}):`), h('pre', now.data),
+    question(`${named(path)} was modified by another client.`, [
+      h('p.hint', `Current data (version ${now.version}):`), h('pre', now.data),
+      h('p.hint', 'Your write would change:'), textDifferences(now.data, text),
       h('p.hint', 'Your data:'), mine], `Overwrite version ${now.version}`, () => write(path, mine.value, now.version, done));
   }
   return null;
@@ -28,14 +34,17 @@ async function write(path, text, version, done) {
 
 function edit(path, node, done) {
   const area = field('Data', node.data);
-  question(`Edit ${path}`, [area, h('p.hint', `The write fails if the znode is no longer at version ${node.version}.`)],
+  question(`Edit ${named(path)}`, [area,
+    visible(node.data) !== node.data && notice('warn', 'The data has invisible characters, which this field does not show.'),
+    node.data.includes('\r') && notice('warn', 'Saving replaces the carriage returns in the data with line feeds.'),
+    h('p.hint', `The write fails if the znode is no longer at version ${node.version}.`)],
     `Save as version ${node.version + 1}`, () => write(path, area.value, node.version, done));
 }
 
 function create(path) {
   const name = h('input.filter', { 'aria-label': 'Name', placeholder: 'name', required: true, pattern: '[^\\/]+' });
   const area = field('Data');
-  question(`Create a child of ${path}`, [name, area], 'Create', () => {
+  question(`Create a child of ${named(path)}`, [name, area], 'Create', () => {
     const made = `${path === '/' ? '' : path}/${name.value}`;
     ask('znode', { path: made }, { method: 'POST', body: area.value }).then(() => { location.hash = address(`tree${made}`); }, tell);
   });
@@ -43,7 +52,7 @@ function create(path) {
 
 /** Asks for confirmation, lists the consequences, and deletes the znode. */
 function remove(path, node) {
-  question(`Delete ${path}?`, [
+  question(`Delete ${named(path)}?`, [
     node.session && h('p', h('b', `Session ${node.session} owns this znode and will lose any lock or leadership based on it.`)),
     node.children > 0 && h('p', `This also deletes ${plural(node.children, 'child znode')} and all other descendants.`),
     h('p', node.size ? `${plural(node.size, 'byte')} of data will be lost.` : 'The znode has no data.')],
@@ -55,7 +64,7 @@ function remove(path, node) {
 
 function permit(path, node, done) {
   const area = field('ACL', node.acl.map((one) => `${one.scheme}:${one.id}:${permissions(one.perms)}`).join('\n'));
-  question(`Edit the ACL of ${path}`, [area, h('p.hint', 'One scheme:id:perms entry per line, such as world:anyone:cdrwa.')],
+  question(`Edit the ACL of ${named(path)}`, [area, h('p.hint', 'One scheme:id:perms entry per line, such as world:anyone:cdrwa.')],
     'Save ACL', () => {
       const acl = area.value.split('\n').filter((line) => line.trim()).map((line) => {
         const [, scheme, id, perms] = line.trim().match(/^([^:]*):(.*):([^:]*)$/) ?? ['', '', '', '?'];

@@ -1,17 +1,28 @@
 // DOM helpers. Updates patch existing elements, which preserves focus, selection and scroll position.
+import { shorten, visible } from './text.js';
 
 export const $ = (selector, root = document) => root.querySelector(selector);
 
-/** Sets attributes and listeners and adds children. Strings become text nodes, so user data is never parsed as HTML. */
+const TEXT_ATTRIBUTES = ['title', 'placeholder', 'aria-label'];
+const MAX_PATH = 100;
+const MAX_TOOLTIP = 1000;
+
+/**
+ * Sets attributes and listeners and adds children. Strings become text nodes, so user data is never parsed as HTML, and their invisible
+ * characters are made visible.
+ */
 function fill(element, props, children) {
   element.handlers = {};
   for (const [name, value] of Object.entries(props)) {
     if (name === 'key') element.key = value;
     else if (name === 'style') Object.entries(value).forEach(([one, to]) => element.style.setProperty(one, to));
     else if (typeof value === 'function') element[`on${name}`] = element.handlers[name] = value;
+    else if (typeof value === 'string' && TEXT_ATTRIBUTES.includes(name)) element.setAttribute(name, visible(shorten(value, MAX_TOOLTIP)));
     else if (value != null && value !== false) element.setAttribute(name, value === true ? '' : value);
   }
-  element.append(...children.flat(Infinity).filter((child) => child != null && child !== false));
+  for (const child of children.flat(Infinity)) {
+    if (child != null && child !== false) element.append(typeof child === 'string' ? visible(child) : child);
+  }
   return element;
 }
 
@@ -32,6 +43,16 @@ export const cross = (kind, x, y) => path(kind, `M${x - 5} ${y - 5}l10 10m0-10l-
 /** Returns the URL of a view. Each path segment is encoded, so any znode name is safe. */
 export const address = (to) => `#/${to.split('/').map(encodeURIComponent).join('/')}`;
 export const link = (to, ...children) => h('a', { href: address(to) }, children);
+/** A user's text, shortened to `limit` characters. The tooltip has the rest. */
+export const brief = (text, limit = MAX_PATH) => h('bdi', { dir: 'ltr', title: text.length > limit && text }, shorten(text, limit));
+/** A link to a znode in the Tree view. */
+export const znodeLink = (to, text = to) => link(`tree${to}`, brief(text));
+/** A name on one line. If it does not fit, its middle becomes an ellipsis, so that a sequence number stays visible. */
+export function fitted(name) {
+  const all = [...name];
+  const cut = all.length > 16 ? -10 : all.length;
+  return h('span.fitted', { title: name }, h('span', all.slice(0, cut).join('')), h('span', all.slice(cut).join('')));
+}
 /** A link in a list that the arrow keys navigate. It can be marked as selected. */
 export const item = (to, isChosen, ...children) =>
   h('a', { href: address(to), 'data-item': '', 'aria-current': isChosen && 'true' }, children);

@@ -1,6 +1,7 @@
 // The Elections view: a timeline of each election that the user can step through.
 import { ask } from './api.js';
 import { address, cross, h, item, link, path, picture, s, table, textWidth } from './dom.js';
+import { warnings } from './icons.js';
 import { answer, clock, date, figure, millis, moment } from './words.js';
 
 // Each phase's label, relative width in the drawing, and tooltip.
@@ -257,18 +258,19 @@ export default ([id, start]) => {
   return {
     every: 1000,
     async load() {
-      const { elections } = await ask('elections');
+      const { elections, omissions } = await ask('elections');
       const chosen = id ?? elections[0]?.id;
-      return { elections, election: chosen == null ? null : await ask(`elections/${chosen}`) };
+      return { elections, omissions, election: chosen == null ? null : await ask(`elections/${chosen}`) };
     },
-    draw({ elections, election }) {
+    draw({ elections, omissions, election }) {
       if (!election) {
         return h('div.state', answer('No elections recorded.',
-          'Only Matriarch servers in an ensemble keep an election journal. Standalone and ZooKeeper servers do not.'));
+          'Only Matriarch servers in an ensemble keep an election journal. Standalone and ZooKeeper servers do not.'), warnings(omissions));
       }
-      const text = JSON.stringify([elections.length, election]);
+      const text = JSON.stringify([elections.length, election, omissions]);
       if (text !== last) { // redraw only on a change, so that playback is not disturbed
         shown = show(election, elections, shown ? shown.position() : start && Number(start));
+        shown.querySelector('.when').after(warnings(omissions));
         last = text;
       }
       return shown;

@@ -1,9 +1,10 @@
 // The Members view: fault tolerance, and previews of membership changes.
 import { ask } from './api.js';
 import { h, item, table } from './dom.js';
+import { warnings } from './icons.js';
 import { leadLine } from './lead.js';
 import { nameOf } from './overview.js';
-import { answer, capital, copyable, plural, roleName, roleOf } from './words.js';
+import { answer, capital, copyable, health, plural, roleIcon, roleName, roleOf } from './words.js';
 
 /** Draws a symbol for each voter: filled for the quorum, hollow for spare voters, a dot for voters that are down. */
 function seats({ voters, needed, mayFail }) {
@@ -90,7 +91,7 @@ export default (parts) => ({
   },
   draw({ members: data, overview }) {
     if (data.hasQuorum && !data.members.some((one) => one.line)) {
-      return h('div.state', answer(overview.say, 'There is no membership to show.'));
+      return h('div.state', answer(overview.say, 'There is no membership to show.', health(overview)), warnings(overview.omissions));
     }
     const all = data.hasQuorum ? plans(data, overview) : { recover: recovery(data) };
     const chosen = Object.hasOwn(all, parts.join('/')) ? parts.join('/') : Object.keys(all)[0];
@@ -102,15 +103,15 @@ export default (parts) => ({
     const lead = plan.leads.filter(([row]) => row >= 0);
     const offers = (row) => Object.entries(all).filter(([, one]) => one.row === row)
       .map(([key, { verb }]) => item(`members/${key}`, key === chosen, verb));
-    return h('div.members', answer(data.say, data.means, data.level),
+    return h('div.members', answer(data.say, data.means, health({ level: data.level, omissions: overview.omissions })),
+      data.notAskedCount > 0
+        && warnings([`${plural(data.notAskedCount, 'member')} not shown. List all client addresses in --servers.`]),
       h('div.whatif',
         h('section', table('servers', ['Server', 'Role', plan.title, 'Preview'], data.members.map((one, row) => {
           const server = overview.servers.find((other) => other.address === one.address) ?? one;
-          return [{ class: `is-${roleOf(server)}` }, nameOf(one), roleName(server),
+          return [{ class: `is-${roleOf(server)}` }, nameOf(one), [roleIcon(server), roleName(server)],
             row === 0 ? leadLine(runs, lead, 0, 100) : '', offers(row)];
         })),
-        data.notAskedCount > 0
-          && h('p.waited', `${plural(data.notAskedCount, 'member')} not shown. List all client addresses in --servers.`),
         data.hasQuorum && h('p', item('members/restart', chosen === 'restart', 'Rolling restart'),
           item('members/add', chosen === 'add', 'Add a server'))),
         h('section.plan', h('h2', plan.title),

@@ -1,8 +1,9 @@
 // The Overview view: ensemble health, warnings, leader history and load.
 import { ask } from './api.js';
 import { h, link, path, picture, s, table } from './dom.js';
+import { notice } from './icons.js';
 import { leadLine } from './lead.js';
-import { answer, capital, day, figure, millis, roleName, roleOf, since } from './words.js';
+import { answer, capital, day, figure, health, millis, roleIcon, roleName, roleOf, since } from './words.js';
 
 const SHOWN = 12; // elections in the leader timeline
 const seen = new Map(); // when this page last saw each server respond
@@ -28,8 +29,8 @@ function history({ reigns, runs, servers, leader, atMicros }) {
 }
 
 function now(server, next) {
-  if (server.failure) return ['unreachable', h('small', { title: server.failure }, server.failure)];
-  return [roleName(server), server.sid === next && h('small', 'next leader')];
+  if (server.failure) return [roleIcon(server), 'unreachable', h('small', { title: server.failure }, server.failure)];
+  return [roleIcon(server), roleName(server), server.sid === next && h('small', 'next leader')];
 }
 
 const version = ({ product, release, version: title }) =>
@@ -99,11 +100,12 @@ export default () => ({
   draw(data, redraw) {
     data.servers.filter((one) => !one.failure).forEach((one) => seen.set(one.sid, data.atMicros));
     const { from, rows: servers } = rows(data);
-    return h('div.overview', answer(data.say, data.means, data.level),
-      data.warnings.length > 0 && h('ol.advice', data.warnings.map((one) => h('li', h('p', capital(one).replace(/\.?$/, '.'))))),
+    return h('div.overview', answer(data.say, data.means, health(data)),
+      h('div.notices', data.warnings.map((one) => notice(data.level ?? 'info', capital(one).replace(/\.?$/, '.')))),
       table('servers', ['Server', 'Role', `Leader history since ${day(from / 1000)}`,
         '#Lag|Transactions behind the leader',
         '#Fsync|Median latency of the last 256 fsyncs of the transaction log', '#Clients', '#Uptime', 'Version'], servers),
-      facts(data), charts(data.hour, redraw));
+      facts(data), charts(data.hour, redraw),
+      data.omissions.map((text) => h('p.hint', `The charts are incomplete. ${text}`)));
   },
 });

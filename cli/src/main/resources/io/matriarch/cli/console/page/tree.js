@@ -1,11 +1,16 @@
 // The Tree view: znodes with their data, stat and ACL.
 import { ask } from './api.js';
 import { changes } from './changes.js';
-import { h, item, link } from './dom.js';
+import { brief, fitted, h, item, link } from './dom.js';
 import { history } from './history.js';
+import { icon, notice } from './icons.js';
+import { indentJson } from './json.js';
+import { shorten } from './text.js';
 import { answer, capital, figure, moment, permissions, plural, since } from './words.js';
 
 const PAGE = 100;
+const MAX_PARTS = 20000; // of highlighted JSON; more elements would slow the page down
+const MAX_HEX_BYTES = 65536;
 const MOST = 1000; // children per response; the user must filter to see others
 
 /** View state that survives navigation. */
@@ -16,20 +21,20 @@ const bytes = ({ data, encoding }) =>
   (encoding === 'utf-8' ? new TextEncoder().encode(data) : Uint8Array.from(atob(data), (one) => one.charCodeAt(0)));
 const hex = (value, width) => value.toString(16).padStart(width, '0');
 
-/** Data formats in order of preference. A format that does not apply throws or returns null. */
+/** Data formats in order of preference. Each returns parts of text, with keys at odd indexes, or null if it does not apply. */
 const FORMATS = {
-  JSON: ({ data }) => (/^\s*[[{]/.test(data) ? JSON.stringify(JSON.parse(data), null, 2) : null),
-  Text: ({ data, encoding }) => (encoding !== 'utf-8' || /[\0-\x08\x0e-\x1f\x7f-\x9f]/.test(data) ? null : data),
+  JSON: ({ data }) => indentJson(data),
+  Text: ({ data, encoding }) => (encoding !== 'utf-8' || /[\0-\x08\x0e-\x1f\x7f-\x9f]/.test(data) ? null : [data]),
   Hex: (node) => {
-    const all = bytes(node).slice(0, 65536);
-    return Array.from({ length: Math.ceil(all.length / 16) }, (_, i) => {
+    const all = bytes(node).slice(0, MAX_HEX_BYTES);
+    const rows = Array.from({ length: Math.ceil(all.length / 16) }, (_, i) => {
       const row = [...all.slice(i * 16, i * 16 + 16)];
       const text = row.map((one) => (one > 31 && one < 127 ? String.fromCharCode(one) : '·')).join('');
       return `${hex(i * 16, 6)}  ${row.map((one) => hex(one, 2)).join(' ').padEnd(48)}  ${text}`;
-    }).join('\n');
+    });
+    return [[...rows, ...(node.size > all.length ? [`… ${plural(node.size - all.length, 'more byte')}`] : [])].join('\n')];
   },
 };
-const formatted = (name, node) => { try { return FORMATS[name](node); } catch { return null; } };
 
 const parent = (path) => path.slice(0, path.lastIndexOf('/')) || '/';
 const ancestors = (path) => (path === '/' ? ['/'] : [...ancestors(parent(path)), path]);
@@ -49,9 +54,10 @@ function branches(pages, path, depth, chosen, redraw, reload) {
   };
   return [page.znodes.map((one) => {
     const sign = !one.children ? 'none' : pages.has(one.path) ? 'open' : 'closed';
-    return [h('li', { class: one.kind === 'ephemeral' && 'ephemeral', style: { '--depth': depth } },
+    return [h('li', { class: one.readable === false ? 'unreadable' : one.kind === 'ephemeral' && 'ephemeral', style: { '--depth': depth } },
       item(`tree${one.path}`, one.path === chosen, h(`i.${sign}`, { click: (event) => toggle(event, one.path) }),
-        h('span', one.name), one.children > 0 && h('small', figure(one.children)))),
+        fitted(one.name), one.readable === false && h('small', { title: 'Not readable with your credentials' }, icon('locked')),
+        one.children > 0 && h('small', figure(one.children)))),
     pages.has(one.path) && branches(pages, one.path, depth + 1, chosen, redraw, reload)];
   }), page.next && h('li.more', { style: { '--depth': depth } }, page.znodes.length < MOST
     ? h('button.quiet', { click: more }, `Show more of ${figure(page.total)}`)
@@ -71,11 +77,16 @@ const facts = (node) => ({ Version: node.version, Modified: moment(node.changedM
 function content(path, node, redraw, reload) {
   const past = kept.hasHistory && history(path, redraw);
   const names = path.split('/').slice(1);
-  const title = path === '/' ? '/' : names.map((name, i) => ['/', link(`tree/${names.slice(0, i + 1).join('/')}`, name)]);
-  if (node instanceof Error) return h('section.node', answer(title, ''), h('p', `${capital(node.message)}.`), past);
-  const fits = Object.keys(FORMATS).filter((name) => formatted(name, node) != null);
+  const title = path === '/' ? '/' : names.map((name, i) => ['/', link(`tree/${names.slice(0, i + 1).join('/')}`, brief(name, 48))]);
+  if (node instanceof Error) {
+    return h('section.node', answer(title, ''), node.status === 403
+      ? notice('locked', 'The ACL does not allow you to read this znode. Sign in to use other credentials.')
+      : notice('warn', `${capital(shorten(node.message, 200))}.`), past);
+  }
+  const formatted = Object.fromEntries(Object.entries(FORMATS).map(([name, format]) => [name, format(node)]));
+  const fits = Object.keys(FORMATS).filter((name) => formatted[name]);
   const format = fits.includes(kept.format) ? kept.format : fits[0];
-  const parts = formatted(format, node).split(format === 'JSON' ? /("(?:[^"\\]|\\.)*":)/ : null);
+  const parts = formatted[format].length > MAX_PARTS ? [formatted[format].join('')] : formatted[format];
   return h('section.node', answer(title, node.changedMillis > 0 ? `Modified ${since(node.changedMillis)} ago.` : ''),
     h('div.tools', Object.keys(FORMATS).map((name) => h('button.tab', { 'aria-pressed': String(name === format),
       disabled: !fits.includes(name), click: () => { kept.format = name; redraw(); } }, name)), h('span'), changes(path, node, reload)),
@@ -113,7 +124,8 @@ export default (parts) => {
         h('section', h('input.filter', { type: 'search', 'data-find': '', placeholder: `Filter children of ${path}`,
           'aria-label': `Filter children of ${path}`, value: kept.find, input: find }),
         h('ul.tree', branches(pages, from, 0, path, redraw, reload),
-          !pages.get(from)?.znodes.length && h('li', h('small', kept.find ? 'No matching znodes.' : 'The tree is empty.')))),
+          !pages.get(from)?.znodes.length && h('li', h('small', !pages.has(from) ? 'The children cannot be listed.'
+            : kept.find ? 'No matching znodes.' : 'The tree is empty.')))),
         content(path, node, redraw, reload),
         !(node instanceof Error) && h('dl.stat', Object.entries(facts(node)).map(([name, value]) => [h('dt', name), h('dd', value)])));
     },

@@ -1,5 +1,6 @@
 // Formatting of numbers and text. Times are milliseconds since the Unix epoch and are shown in UTC, as in the logs.
 import { h } from './dom.js';
+import { icon } from './icons.js';
 
 export const figure = (value, digits = 0) => (value == null ? '–'
   : value.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits }));
@@ -26,9 +27,12 @@ export const permissions = (perms) => [...'cdrwa'].filter((letter) => perms.incl
 
 export const capital = (text) => text.slice(0, 1).toUpperCase() + text.slice(1);
 
-/** Builds a view's headline: a summary followed by details. */
+/** Returns the state of the ensemble for an overview. A partly known ensemble is neither healthy nor faulty. */
+export const health = ({ level, omissions }) => level ?? (omissions.length ? 'info' : 'ok');
+
+/** Builds a view's headline: a summary followed by details. `level` selects a color and an icon. */
 export const answer = (say, more, level) =>
-  h('h1', { class: level }, level && h('i', { 'aria-hidden': 'true' }, '!'), say, ' ', h('span', more));
+  h('h1', { class: level }, level && icon(level), say, ' ', h('span', more));
 
 export const copyable = (command) =>
   h('button.command', { title: 'Copy', click: () => navigator.clipboard?.writeText(command) }, h('code', command));
@@ -38,5 +42,6 @@ const ROLES = { leading: 'leader', following: 'follower', observing: 'observer',
   standalone: 'standalone' };
 export const roleOf = (server) =>
   (server.failure ? 'down' : server.role === 'looking' || !server.serving ? 'looks' : ROLES[server.role]);
+export const roleIcon = (server) => icon({ down: 'bad', looks: 'warn' }[roleOf(server)] ?? 'ok');
 export const roleName = (server) => (server.failure ? 'unreachable'
   : server.member === false && server.role !== 'standalone' ? 'not a member' : roleOf(server) === 'looks' ? 'looking' : ROLES[server.role]);
