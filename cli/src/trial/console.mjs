@@ -5,9 +5,11 @@
 // Environment: PASSWORD is the console's password. BRIEF=yes uses only two of the sizes. HOURS=24 first leaves the page open
 // in the background for that many hours of the browser's virtual time.
 //
-// A VIEW can be followed by =TEXT, which the page must show, and by =!TEXT, which it must not show.
+// A VIEW can be followed by =TEXT, which the page must show, and by =!TEXT, which it must not show. =@TEXT first clicks the
+// buttons with that text.
 //
-// Exit code 1 if the page reports an error, overflows its window, has overlapping labels in a drawing, or renders user data as HTML.
+// Exit code 1 if the page reports an error, overflows its window, has overlapping labels in a drawing, renders user data as HTML,
+// or lets user data reverse the text around it.
 // Needs Node 22, or 20 with --experimental-websocket, and chromium on the PATH.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -89,8 +91,22 @@ const LOADING = "!document.querySelector('#view h1') || !!document.querySelector
   + " || document.querySelector('#name').textContent === 'Matriarch' || !!document.querySelector('.picture:empty:not(td *)')";
 const check = (width) => `JSON.stringify([...(${layoutProblems})(${width}),
   document.querySelector('#view img, #view script') && 'renders user data as HTML',
+  /\\p{Bidi_Control}/u.test(document.title + document.body.innerText) && 'shows a bidirectional control character',
   (${LOADING}) && 'did not finish loading'].filter(Boolean))`;
 const evaluate = async (expression) => (await ask('Runtime.evaluate', { expression, returnByValue: true }, tab)).result?.value;
+
+/**
+ * Waits for up to 30 s until `expression` is false in the page.
+ * @param {string} expression
+ */
+async function waitWhile(expression) {
+  for (let waits = 0; waits < 120; waits++) {
+    await new Promise((passed) => { setTimeout(passed, POLL_MILLIS); });
+    if (await evaluate(expression) === false) break;
+  }
+}
+const buttons = (/** @type {string} */ text) =>
+  `[...document.querySelectorAll('button')].filter((one) => one.textContent === ${JSON.stringify(text)})`;
 
 let failures = 0;
 for (const theme of ['light', 'dark']) {
@@ -98,14 +114,16 @@ for (const theme of ['light', 'dark']) {
     const size = { width, height, deviceScaleFactor: 1, mobile: width < 700 };
     await ask('Emulation.setDeviceMetricsOverride', size, tab);
     await ask('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: theme }] }, tab);
-    for (const [view, ...texts] of views.map((one) => one.split('='))) {
+    for (const [view, ...steps] of views.map((one) => one.split('='))) {
       await ask('Page.navigate', { url: 'about:blank' }, tab); // otherwise the previous view would pass for the loaded one
       complaints = [];
       await ask('Page.navigate', { url: `${base}/#/${view}` }, tab);
-      for (let waits = 0; waits < 120; waits++) {
-        await new Promise((passed) => { setTimeout(passed, POLL_MILLIS); });
-        if (await evaluate(LOADING) === false) break;
+      await waitWhile(LOADING);
+      for (const step of steps.filter((one) => one[0] === '@')) {
+        await evaluate(`${buttons(step.slice(1))}.forEach((one) => one.click())`);
+        await waitWhile(`${buttons('Loading…')}.length > 0`);
       }
+      const texts = steps.filter((one) => one[0] !== '@');
       const { data } = await ask('Page.captureScreenshot', { format: 'png' }, tab);
       const name = `${view.replaceAll('/', '-').slice(0, 80)}-${theme}-${width}`;
       writeFileSync(join(pictures, `${name}.png`), Buffer.from(data, 'base64'));

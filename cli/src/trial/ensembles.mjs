@@ -4,8 +4,9 @@
 //
 // Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl bench -am -DskipTests"), closed
 // (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours), classic (one address of a
-// clientPort= ensemble, long names, then no quorum), playground. MATRIARCH overrides the path of bin/matriarch. Exit code 1 if a trial
-// fails. All servers listen on loopback addresses and are stopped within 20 minutes.
+// clientPort= ensemble, long names, then no quorum), names (ACLs and awkward names and data, on the admin port, then a server down),
+// partial (undiscoverable servers), playground. MATRIARCH overrides the path of bin/matriarch. Exit code 1 if a trial fails.
+// All servers listen on loopback addresses and are stopped within 20 minutes.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -45,17 +46,19 @@ async function freePorts(count) {
 }
 
 /** Starts an ensemble of `size` servers and waits until it accepts a write. */
-async function ensemble(name, size, { isApache = false, isClassic = false } = {}) {
-  const ports = await freePorts(3 * size);
+async function ensemble(name, size, { isApache = false, isClassic = false, isHidden = false, hasConsole = false } = {}) {
+  const ports = await freePorts(3 * size + 1);
   const client = (i) => (isClassic ? `127.0.0.${i + 1}:${ports[2]}` : `127.0.0.1:${ports[3 * i + 2]}`);
   const members = Array.from({ length: size }, (_, i) => (isClassic ? `server.${i + 1}=127.0.0.${i + 1}:${ports[0]}:${ports[1]}`
-    : `server.${i + 1}=127.0.0.1:${ports[3 * i]}:${ports[3 * i + 1]};${client(i)}`));
+    : `server.${i + 1}=127.0.0.1:${ports[3 * i]}:${ports[3 * i + 1]}${isHidden ? '' : `;${client(i)}`}`));
   const servers = members.map((_, i) => {
     const home = join(work, `${name}-${i + 1}`);
     mkdirSync(home);
     writeFileSync(join(home, 'myid'), `${i + 1}\n`);
     writeFileSync(join(home, 'zoo.cfg'), [`dataDir=${home}`, 'tickTime=1000', 'initLimit=20', 'syncLimit=10', WORDS,
-      'admin.enableServer=false', ...(size > 1 ? members : []),
+      ...(hasConsole && i === 0 ? ['admin.serverAddress=127.0.0.1', `admin.serverPort=${ports.at(-1)}`, 'console.enabled=true',
+        'console.allowWrites=true'] : ['admin.enableServer=false']),
+      ...(isHidden ? [`clientPort=${ports[3 * i + 2]}`, 'clientPortAddress=127.0.0.1'] : []), ...(size > 1 ? members : []),
       ...(size === 1 || isClassic ? [`clientPort=${ports[2]}`, `clientPortAddress=127.0.0.${i + 1}`] : []), ''].join('\n'));
     const child = isApache
       ? begin('java', ['-Xmx128m', '-cp', join(root, 'harness/target/apache-lib/*'),
@@ -66,7 +69,7 @@ async function ensemble(name, size, { isApache = false, isClassic = false } = {}
   });
   const addresses = members.map((_, i) => client(i)).join(',');
   await shell(addresses, ['create', '/jobs']);
-  return { servers, addresses };
+  return { servers, addresses, adminUrl: `http://127.0.0.1:${ports.at(-1)}/console` };
 }
 
 /** Runs one shell command and waits for it to exit. */
@@ -99,7 +102,11 @@ function walk(name, url, env = {}, views = []) {
 
 /** Polls an API endpoint until `isReady` accepts the response. */
 async function until(url, endpoint, isReady) {
-  while (!isReady(await (await fetch(`${url}/api/v1/${endpoint}`)).json())) await sleep(500);
+  const deadline = Date.now() + 120000;
+  while (!await fetch(`${url}/api/v1/${endpoint}`).then((response) => response.json()).then(isReady).catch(() => false)) {
+    if (Date.now() > deadline) throw new Error(`${endpoint} did not reach the expected state within two minutes`);
+    await sleep(500);
+  }
 }
 
 const TRIALS = {
@@ -150,6 +157,42 @@ const TRIALS = {
     await until(url, 'overview', ({ level }) => level === 'bad');
     const views = ['overview=!--servers', 'elections', 'members=Restore the quorum=!rolling-restart=!remove'];
     return await walk('outage', url, {}, views) || healthy;
+  },
+  async names() {
+    const { servers, addresses, adminUrl: url } = await ensemble('names', 3, { hasConsole: true });
+    await until(url, 'overview', ({ servingVoters }) => servingVoters === 3);
+    const write = async (method, endpoint, path, body) => {
+      const response = await fetch(`${url}/api/v1/${endpoint}?version=-1&path=${encodeURIComponent(path)}`, { method, body });
+      if (!response.ok) throw new Error(await response.text());
+    };
+    const anyone = (perms) => ({ scheme: 'world', id: 'anyone', perms });
+    const long = `/jobs/${'billing_reconciliation_'.repeat(12)}0000000042`;
+    await write('POST', 'znode', '/jobs/config', '{"id":9007199254740993,"mode":"first","mode":"old","ratio":1.10}');
+    await write('PUT', 'znode', '/jobs/config', '{"id":9007199254740993,"mode":"first","mode":"second","ratio":1.10}');
+    await write('PUT', 'acl', '/jobs/config', JSON.stringify([anyone('r'), { scheme: 'ip', id: '10.0.0.0/8', perms: 'rw' }]));
+    await write('POST', 'znode', '/jobs/invoice\u202efdp.exe', 'owner: null, <b>\u202eabc');
+    await write('POST', 'znode', long, '');
+    await write('POST', 'znode', '/jobs/vault', '');
+    for (const path of ['/jobs/vault/payroll', long, '/jobs/billing', '/jobs/billing']) {
+      begin(matriarch, ['elect', '--servers', addresses, '--path', path, '--data', 'host\u202e1', '--', 'sleep', '600'],
+        { MATRIARCH_BUILD: 'never' }).stdout.resume();
+    }
+    await until(url, 'sessions', ({ sessions }) => sessions.filter((one) => one.ephemeralCount).length === 4);
+    await write('PUT', 'acl', '/jobs/vault', JSON.stringify([anyone('a')]));
+    const healthy = await walk('names', url, {}, ['overview=Healthy', 'elections', 'members',
+      'candidates=/jobs/billing=host‹U+202E›1=!payroll',
+      'tree/jobs/config=@Show history=9007199254740993="first"=1.10=− world:anyone:cdrwa=+ ip:10.0.0.0/8:rw',
+      'tree/jobs/invoice%E2%80%AEfdp.exe=owner: null, <b>‹U+202E›abc', `tree${long}=…`,
+      'sessions=!payroll=1 hidden=waits for=are connected', 'load/watches=!payroll']);
+    servers[2].kill('SIGKILL');
+    await until(url, 'overview', ({ level, leader }) => level === 'warn' && leader != null);
+    return await walk('degraded', url, {}, ['overview', 'members', 'candidates', 'tree/jobs',
+      ...['elections', 'sessions', 'load'].map((view) => `${view}=not included`)]) || healthy;
+  },
+  async partial() {
+    const url = await open((await ensemble('partial', 3, { isHidden: true })).addresses.split(',')[0]);
+    return walk('partial', url, {}, ['overview=!Healthy', 'members',
+      ...['elections', 'sessions', 'load'].map((view) => `${view}=Only the known servers`)]);
   },
   async playground() {
     const url = await open((await ensemble('playground', 1)).addresses, '--name', 'production');
