@@ -181,7 +181,8 @@ const TRIALS = {
     await write('PUT', 'acl', '/jobs/vault', JSON.stringify([anyone('a')]));
     const healthy = await walk('names', url, {}, ['overview=Healthy', 'elections', 'members',
       'candidates=/jobs/billing=host‹U+202E›1=!payroll',
-      'tree/jobs/config=@Show history=9007199254740993="first"=1.10=− world:anyone:cdrwa=+ ip:10.0.0.0/8:rw',
+      'tree/jobs/config=@Show history=@Show changes=−   "mode": "old",=+   "mode": "second",'
+        + '=9007199254740993="first"=1.10=− world:anyone:cdrwa=+ ip:10.0.0.0/8:rw',
       'tree/jobs/invoice%E2%80%AEfdp.exe=owner: null, <b>‹U+202E›abc', `tree${long}=…`,
       'sessions=!payroll=1 hidden=waits for=are connected', 'load/watches=!payroll']);
     servers[2].kill('SIGKILL');

@@ -253,6 +253,8 @@ final class Api {
                         request,
                         history.page(
                                 client, reader(request), path, request.parameter("until"), request::reserveMemory));
+            case "history/data" ->
+                json(request, history.data(client, reader(request), path, parameter(request, "zxid", "")));
             case "candidates" ->
                 json(
                         request,

@@ -9,6 +9,7 @@ import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.internal.changes.HistoryPage;
 import io.matriarch.server.internal.changes.ZnodeChange;
 import io.matriarch.server.internal.sessionrecord.SessionClient;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
 import java.util.List;
@@ -45,13 +46,44 @@ final class ZnodeHistory {
     JsonNode page(
             ZooKeeper client, List<Credentials> caller, String path, @Nullable String until, LongConsumer reserveMemory)
             throws ApiException, KeeperException, InterruptedException {
+        PageServer host = host(client);
+        Zxid newest = until == null ? null : zxid("until", until);
+        try {
+            HistoryPage page =
+                    host.history(ChangeLog.proofs(caller), path, newest).get();
+            reserveMemory.accept((long) page.changes().size() * BYTES_PER_CHANGE);
+            return json(path, page);
+        } catch (ExecutionException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /** Returns the data that the transaction {@code zxid} wrote to {@code path}. */
+    JsonNode data(ZooKeeper client, List<Credentials> caller, String path, String zxid)
+            throws ApiException, KeeperException, InterruptedException {
+        Bytes data;
+        try {
+            data = host(client)
+                    .dataAt(ChangeLog.proofs(caller), path, zxid("zxid", zxid))
+                    .get();
+        } catch (ExecutionException e) {
+            throw unavailable(e);
+        }
+        if (data == null) {
+            throw new ApiException(
+                    404, "NO_WRITE", "the log has no write to " + path + " at " + zxid + " that you may read");
+        }
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        ZnodeJson.data(node, data.toByteArray());
+        return node;
+    }
+
+    private PageServer host(ZooKeeper client) throws ApiException, KeeperException, InterruptedException {
         if (server == null) {
             throw new ApiException(
                     403,
                     "NO_HISTORY",
                     "the history is available only on a server's admin port; run 'matriarch history' instead");
-        } else if (until != null && !until.matches("0x[0-9a-f]{1,15}")) {
-            throw ApiException.badRequest("until must be a zxid, such as 0x500000003, not '" + until + "'");
         }
         try {
             // The log is read without the session, so check that the client port would serve this caller.
@@ -59,22 +91,25 @@ final class ZnodeHistory {
         } catch (KeeperException.NoAuthException e) {
             // The caller is admitted. The ACL of each znode decides the rest.
         }
-        try {
-            HistoryPage page = server.history(
-                            ChangeLog.proofs(caller), path, until == null ? null : new Zxid(Long.decode(until)))
-                    .get();
-            reserveMemory.accept((long) page.changes().size() * BYTES_PER_CHANGE);
-            return json(path, page);
-        } catch (ExecutionException e) {
-            throw new ApiException(
-                    503,
-                    "NO_SERVER",
-                    "cannot read the history: "
-                            + (e.getCause() instanceof TimeoutException
-                                    ? "the server did not respond in time"
-                                    : e.getCause().getMessage())
-                            + "; retry, use another server, or run 'matriarch history'");
+        return server;
+    }
+
+    private static Zxid zxid(String parameter, String text) throws ApiException {
+        if (!text.matches("0x[0-9a-f]{1,15}")) {
+            throw ApiException.badRequest(parameter + " must be a zxid, such as 0x500000003, not '" + text + "'");
         }
+        return new Zxid(Long.decode(text));
+    }
+
+    private static ApiException unavailable(ExecutionException e) {
+        return new ApiException(
+                503,
+                "NO_SERVER",
+                "cannot read the history: "
+                        + (e.getCause() instanceof TimeoutException
+                                ? "the server did not respond in time"
+                                : e.getCause().getMessage())
+                        + "; retry, use another server, or run 'matriarch history'");
     }
 
     private static JsonNode json(String path, HistoryPage page) {

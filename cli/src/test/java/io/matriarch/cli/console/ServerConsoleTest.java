@@ -209,6 +209,37 @@ class ServerConsoleTest {
     }
 
     @Test
+    void pastDataFollowsTheAclAtTheTimeOfTheWrite() throws Exception {
+        start(1);
+        client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        create("/a");
+        long open = client.setData("/a", new byte[] {'1'}, -1).getMzxid();
+        client.setACL("/a", Ids.CREATOR_ALL_ACL, -1);
+        long secret = client.setData("/a", new byte[] {'2'}, -1).getMzxid();
+        client.setACL("/a", Ids.OPEN_ACL_UNSAFE, -1);
+        client.multi(List.of(
+                Op.setData("/a", new byte[] {'3'}, -1),
+                Op.delete("/a", -1),
+                Op.create("/a", new byte[] {'4'}, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT)));
+        long replaced = client.exists("/a", false).getCzxid();
+
+        String body = pastData("/a", open).body();
+        assertThat(mapper.readTree(body).path("data").asText()).isEqualTo("1");
+        assertThat(new OpenApiCheck(mapper.readTree(ask("GET", "openapi.json").body()))
+                        .problemsOf("/history/data", body))
+                .isEmpty();
+        for (long zxid : List.of(secret, replaced, replaced + 1000, 0L)) {
+            assertThat(pastData("/a", zxid).body()).contains("NO_WRITE");
+        }
+        assertThat(pastData("/", open).statusCode()).isEqualTo(404);
+        assertThat(ask("GET", "history/data?path=/a").statusCode()).isEqualTo(400);
+    }
+
+    private HttpResponse<String> pastData(String path, long zxid) throws Exception {
+        return ask("GET", "history/data?path=" + path + "&zxid=" + ZnodeJson.hex(zxid));
+    }
+
+    @Test
     void theHistoryCrossesEpochsAndMarksAMissingLog() throws Exception {
         start(3);
         create("/a");

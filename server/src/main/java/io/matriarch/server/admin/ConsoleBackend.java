@@ -10,6 +10,7 @@ import io.matriarch.server.internal.sessionrecord.SessionClient;
 import io.matriarch.server.internal.sessionrecord.SessionRecordFiles;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
@@ -114,6 +115,24 @@ final class ConsoleBackend implements PageServer {
                                     }
                                 },
                                 BlockingWork.SEARCHER))
+                .orTimeout(HISTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Bytes> dataAt(List<Proof> caller, String path, Zxid zxid) {
+        AdminCaller reader = asSession(caller);
+        return applied()
+                .<@Nullable Bytes>thenApplyAsync(
+                        upTo -> {
+                            try {
+                                return zxid.isAfter(upTo) || zxid.equals(Zxid.ZERO)
+                                        ? null
+                                        : history.dataAt(path, zxid, acl -> reader.has(Permission.READ, acl));
+                            } catch (IOException e) {
+                                throw new UncheckedIOException("the transaction log cannot be read", e);
+                            }
+                        },
+                        BlockingWork.SEARCHER)
                 .orTimeout(HISTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 

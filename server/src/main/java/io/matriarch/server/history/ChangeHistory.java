@@ -7,6 +7,7 @@ import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
@@ -108,6 +109,31 @@ public final class ChangeHistory {
         Predicate<List<Acl>> cached =
                 acl -> judged.size() < PAGE ? judged.computeIfAbsent(acl, mayRead::test) : mayRead.test(acl);
         return new BackwardReader(this, log, path, cached, deadlineNanos).read(until);
+    }
+
+    /**
+     * Returns the data that a committed transaction last wrote to {@code path}. Returns null if the log has no such write, or if the
+     * znode's ACL at that time did not allow the reader to read it.
+     */
+    public @Nullable Bytes dataAt(String path, Zxid zxid, Predicate<List<Acl>> mayRead) throws IOException {
+        Position before = new Position(zxid, 0);
+        Found last = part(path, before, zxid, false).found.stream()
+                .filter(found -> found.change.hasData() && found.change.path().equals(path))
+                .reduce((first, second) -> second)
+                .orElse(null);
+        if (last == null || last.acl == null || !mayRead.test(last.acl)) {
+            return null;
+        }
+        List<Bytes> written = new ArrayList<>();
+        log.read(
+                before.after(),
+                zxid,
+                entry -> ZnodeChange.forEach(Txn.decode(entry.payload()), change -> {
+                    if (change.hasData() && change.path().equals(path)) {
+                        written.add(change.data() == null ? Bytes.EMPTY : change.data());
+                    }
+                }));
+        return written.isEmpty() ? null : written.get(written.size() - 1);
     }
 
     Part part(String path, Position from, Zxid upTo, boolean includesAclChanges) throws IOException {
