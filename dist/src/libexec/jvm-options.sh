@@ -126,15 +126,14 @@ set_generations() {
     find_heap_size
     if [ -n "$heap_mb" ]; then
         generations=-XX:MaxNewSize=$((heap_mb < 480 ? heap_mb / 5 : 96))m
-    elif [ -n "$serial" ]; then
-        # The user selected no collector, and in a small container the JVM would select the serial one.
-        generations="-XX:MaxNewSize=96m -XX:+UseG1GC"
     else
         case $user_options in
             *-XX:+UseSerialGC* | *-XX:+UseParallelGC*) generations=-XX:NewRatio=4 ;;
             *) generations=-XX:MaxNewSize=96m ;;
         esac
     fi
+    # In a small container the JVM would select the serial collector, whose full collections pause a server for a second.
+    [ -z "$serial" ] || generations="$generations -XX:+UseG1GC"
 }
 
 set_server_options() {

@@ -13,7 +13,7 @@
 {{- end }}
 {{- with dig "limits" "memory" "" (.Values.resources | default dict) }}
 {{- $heap := include "heapMegabytes" $ | int }}
-{{- $needed := add $heap 96 }}
+{{- $needed := add $heap 128 }}
 {{- if lt (include "bytes" . | int64) (mul $needed 1048576) }}
 {{- fail (printf "a heap of %d MB does not fit resources.limits.memory of %v: the JVM needs at least %dMi. Raise the limit, preferably to twice the heap, or lower heapMegabytes" $heap . $needed) }}
 {{- end }}

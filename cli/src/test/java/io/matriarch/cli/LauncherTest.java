@@ -177,11 +177,11 @@ class LauncherTest {
     /** With a young generation of 96 MB in a heap of 128 MB, the serial collector runs out of memory at 35 MB of data. */
     @ParameterizedTest
     @CsvSource({
-        "-Xmx128m, -XX:MaxNewSize=25m",
-        "-Xmx131072K, -XX:MaxNewSize=25m",
-        "-Xmx134217728, -XX:MaxNewSize=25m",
-        "-Xmx1g -XX:MaxHeapSize=0128m, -XX:MaxNewSize=25m",
-        "-Xmx128m -Xmx1G, -XX:MaxNewSize=96m",
+        "-Xmx128m, -XX:MaxNewSize=25m -XX:+UseG1GC",
+        "-Xmx131072K, -XX:MaxNewSize=25m -XX:+UseG1GC",
+        "-Xmx134217728, -XX:MaxNewSize=25m -XX:+UseG1GC",
+        "-Xmx1g -XX:MaxHeapSize=0128m, -XX:MaxNewSize=25m -XX:+UseG1GC",
+        "-Xmx128m -Xmx1G, -XX:MaxNewSize=96m -XX:+UseG1GC",
         "'', -XX:MaxNewSize=96m -XX:+UseG1GC",
         "-XX:MaxRAMPercentage=25, -XX:MaxNewSize=96m -XX:+UseG1GC",
         "-Xmxlarge, -XX:MaxNewSize=96m -XX:+UseG1GC",
