@@ -105,7 +105,8 @@ class QuorumTest(ReleaseTest):
         upgrade("replicas=3,image=matriarch:missing")
         self.await_log("zk-2", "cannot pull")
         self.await_log("zk-3", "the quorum needs it")
-        upgrade("replicas=4,image=matriarch:1")
+        advice = upgrade("replicas=4,image=matriarch:1")
+        sh(next(line for line in advice.splitlines() if "kubectl delete" in line))
         settle()
 
     def test_repair_a_bad_image_with_a_backup(self):
