@@ -13,7 +13,7 @@ founders: 3
 stopTimeoutSeconds: 600
 # If true, helm upgrade restarts or removes a server even while others are down. Set it back to false in the next upgrade.
 allowQuorumLoss: false
-# If true, new pods mount their volumes but run no server. The runbooks in docs/kubernetes.md use this.
+# If true, new pods mount their volumes but run no server or backup. The runbooks in docs/kubernetes.md use this.
 maintenance: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings:
@@ -54,7 +54,7 @@ resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
 # For the servers, the backup and the commands that you run in their pods, as in [-Djute.maxbuffer=4194304]. Options for the servers
-# alone, such as an agent, belong in the variable SERVER_JVMFLAGS.
+# alone, such as an agent, belong in the variable SERVER_JVMFLAGS. An option cannot contain a space: write --add-opens=a/b=c.
 jvmOptions: []
 
 # Two servers on the same node fail together. Set this to false only to test on a cluster with fewer nodes than servers.

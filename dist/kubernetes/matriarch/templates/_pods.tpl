@@ -74,3 +74,7 @@ volumeMounts:
 {{ toYaml . }}
 {{- end }}
 {{- end }}
+
+{{- define "idleCommand" -}}
+[bash, -c, 'trap "exit 0" TERM; echo "maintenance=true, so this pod only waits"; sleep infinity & wait']
+{{- end }}

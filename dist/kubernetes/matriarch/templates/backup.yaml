@@ -41,6 +41,9 @@ spec:
         - name: backup
           {{- include "containerSettings" . | nindent 10 }}
             - {name: backup, mountPath: /backup}
+          {{- if .Values.maintenance }}
+          command: {{ include "idleCommand" . }}
+          {{- else }}
           # The command reads zoo.cfg again when it finds no leader, so it follows a change of replicas without a restart.
           command: [matriarch, backup, --follow, --config, /conf/zoo.cfg, --to, /backup/data, --metrics, "0.0.0.0:8080"]
           args:
@@ -49,6 +52,7 @@ spec:
             {{- if $backup.allowRestored }}
             - --allow-restored
             {{- end }}
+          {{- end }}
           env:
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}

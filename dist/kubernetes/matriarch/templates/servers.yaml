@@ -94,7 +94,7 @@ spec:
             periodSeconds: 5
           {{- if .Values.maintenance }}
           # The entrypoint writes myid. The pod is never ready, so an update does not continue to the next one.
-          args: [bash, -c, 'trap "exit 0" TERM; echo "maintenance=true, so no server runs here"; sleep infinity & wait']
+          args: {{ include "idleCommand" . }}
           {{- else }}
           # A server that is starting or has no quorum counts as alive, because a restart would not help.
           livenessProbe:

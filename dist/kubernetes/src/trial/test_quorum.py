@@ -35,10 +35,10 @@ class QuorumTest(ReleaseTest):
         upgrade("replicas=3")
         settle()
 
-    def test_scale_from_one_to_three(self):
+    def test_scale_from_one_to_three_and_back(self):
         self.install("replicas=1,founders=1")
         self.expects_outage = True
-        for replicas in (2, 3):
+        for replicas in (2, 3, 2, 1):
             upgrade(f"replicas={replicas}")
             settle()
 

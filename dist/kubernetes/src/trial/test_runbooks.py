@@ -43,18 +43,23 @@ class RunbookTest(ReleaseTest):
         logs = "kubectl exec zk-backup-0 -- sh -c 'cat /backup/data/*/log.* | tr -cd [:print:]'"
         wait_for("the last write in the backup", lambda: last in sh(logs))
         self.expects_outage = True
-        sh("kubectl cordon --selector kubernetes.io/hostname; kubectl delete pod zk-0 zk-1 zk-2 --now")
+        sh("kubectl delete pvc data-zk-0 data-zk-1 data-zk-2 --wait=false; kubectl delete pod zk-0 zk-1 zk-2 --now")
+        wait_for("the backup to refuse the empty ensemble", lambda: self.nodes.pod("zk-backup-0").restarts)
         self.follow_after_loss("All disks lost")
 
     def follow_after_loss(self, heading):
-        """The lost pods stay unschedulable until the first step has been run."""
-        first, *others = runbook(heading)
+        """Also tries the last step too early, and the copy too late."""
+        first, *others, copy, start = runbook(heading)
         sh(first)
         self.uncordon()
         for step in others:
             sh(step)
+        sh(start, fails=True)
+        sh(copy)
+        sh(start)
         settle()
         settle("zk-backup")
+        self.assertIn("not empty", sh(copy, fails=True))
 
     def test_tls_and_sasl(self):
         secrets = WORK / "secrets"

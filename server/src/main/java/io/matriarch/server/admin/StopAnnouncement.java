@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ final class StopAnnouncement {
 
     CompletableFuture<HttpAnswer> answer(HttpRequest request, @Nullable AskedServer server) {
         if (request.method().equals("GET") || request.method().equals("HEAD")) {
-            return respond(200, state());
+            return respond(200, state()).thenApply(answer -> answer.with("Members", membersOf(server)));
         }
         // A web page can send a POST to localhost, but not a PUT.
         if (!request.method().equals("PUT")) {
@@ -65,6 +66,15 @@ final class StopAnnouncement {
 
     String state() {
         return clockNanos.getAsLong() - sinceNanos < TimeUnit.SECONDS.toNanos(LIFETIME_SECONDS) ? state : NONE;
+    }
+
+    /** Returns the ids in the configuration that the server started with. Unlike the voting view, they are known without a quorum. */
+    private static String membersOf(@Nullable AskedServer server) {
+        return server == null
+                ? ""
+                : server.config().members().stream()
+                        .map(member -> String.valueOf(member.sid()))
+                        .collect(Collectors.joining(" "));
     }
 
     private static CompletableFuture<HttpAnswer> transfer(AskedServer server, ServerId successor) {
