@@ -42,9 +42,12 @@ def call(method, path, body=None):
 
 
 def watch(path, listener):
+    """Starts at whatever version the API server has cached. A watch from the latest one fails while that cache is behind."""
+
     def read():
-        for line in send("GET", f"{path}?watch=true&timeoutSeconds=7200"):
+        for line in send("GET", f"{path}?watch=true&resourceVersion=0&timeoutSeconds=7200"):
             event = json.loads(line)
+            assert event["type"] != "ERROR", event
             listener(event["object"], event["type"] == "DELETED")
 
     in_background(read)
