@@ -9,6 +9,12 @@
 #   ended         the command and its descendants have exited
 #   will ...      as in witness.sh; "void" is also accepted, but gets no response here
 trap '' HUP INT QUIT TERM TSTP PIPE
+# No process that is older than elect belongs to the command. Skipping those keeps the search short on a busy host.
+oldest=0
+if { read -r stat < "/proc/$PPID/stat"; } 2>/dev/null; then
+    set -- ${stat##*) }
+    oldest=${20}
+fi
 mark=
 command=
 while read -r word value; do
@@ -33,9 +39,9 @@ look() {
         for file in /proc/[0-9]*/stat; do
             read -r stat < "$file" || continue
             pid=${stat%% *}
-            # The state and the parent follow the name, which may contain any character.
+            # The state, the parent and the start time follow the name, which may contain any character.
             set -- ${stat##*) }
-            [ "$1" = Z ] || living="$living $pid:$2"
+            [ "$1" = Z ] || [ "${20}" -lt "$oldest" ] || living="$living $pid:$2"
         done 2>/dev/null
     else
         set -- $(ps -A -o pid= -o state= -o ppid=)
@@ -49,14 +55,18 @@ look() {
     fi
 }
 
-# Prints the processes whose environment or limits contain the mark (Linux only). A daemon leaves the process tree but keeps these.
+# Prints the living processes whose environment or limits contain the mark (Linux only). A daemon leaves the process tree but keeps these.
 marked() {
     [ -r /proc/self/environ ] || return
+    candidates=
+    for one in $living; do
+        candidates="$candidates /proc/${one%:*}/environ /proc/${one%:*}/limits"
+    done
     if command -v grep >/dev/null; then
-        files=$(grep -lsF -e "$mark" /proc/[0-9]*/environ /proc/[0-9]*/limits)
+        files=$(grep -lsF -e "$mark" /dev/null $candidates)
     else
         files=
-        for file in /proc/[0-9]*/environ /proc/[0-9]*/limits; do
+        for file in $candidates; do
             while read -r line || [ -n "$line" ]; do
                 case $line in
                     *"$mark"*) files="$files $file" && break ;;
@@ -66,14 +76,14 @@ marked() {
     fi
     for file in $files; do
         file=${file#/proc/}
-        echo "${file%/*}"
+        printf '%s ' "${file%/*}"
     done
 }
 
-# Sets "family" to the given processes and their descendants, as far as they are running.
+# Sets "family" to the given processes, the marked ones and their descendants, as far as they are running.
 find_family() {
-    members=" $* "
     look
+    members=" $* $(marked) "
     before=
     while [ "$before" != "$members" ]; do
         before=$members
@@ -95,7 +105,7 @@ find_family() {
 known=
 tries=0
 family=
-[ -z "$mark" ] || find_family $command $(marked)
+[ -z "$mark" ] || find_family $command
 while [ -n "$family" ] && [ "$tries" -lt 100 ]; do
     if [ "$family" = "$known" ]; then
         kill -KILL $family 2>/dev/null
@@ -105,7 +115,7 @@ while [ -n "$family" ] && [ "$tries" -lt 100 ]; do
         kill -STOP $family 2>/dev/null
     fi
     known=$family
-    find_family $command $known $(marked)
+    find_family $command $known
 done
 if [ -n "$family" ]; then
     echo "matriarch elect: killed; cannot stop these processes of COMMAND:$family" >&2
