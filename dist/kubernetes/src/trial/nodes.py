@@ -49,7 +49,10 @@ class Nodes:
 
     def on_slice(self, item, is_gone):
         service = item["metadata"]["labels"]["kubernetes.io/service-name"]
-        ready = [] if is_gone else [endpoint for endpoint in item["endpoints"] or [] if endpoint["conditions"].get("ready")]
+        endpoints = [] if is_gone else item["endpoints"] or []
+        ready = [endpoint for endpoint in endpoints if endpoint["conditions"].get("ready")]
+        # Without a ready endpoint, kube-proxy uses those of deleted pods that still pass their probe.
+        ready = ready or [endpoint for endpoint in endpoints if endpoint["conditions"].get("serving")]
         self.slices[item["metadata"]["uid"]] = [(service, endpoint.get("hostname"), endpoint["addresses"][0]) for endpoint in ready]
         self.write_hosts()
 
