@@ -67,7 +67,8 @@ marked() {
     else
         files=
         for file in $candidates; do
-            while read -r line || [ -n "$line" ]; do
+            # If the process ends meanwhile, read fails without setting the variable.
+            while line= && read -r line || [ -n "$line" ]; do
                 case $line in
                     *"$mark"*) files="$files $file" && break ;;
                 esac
