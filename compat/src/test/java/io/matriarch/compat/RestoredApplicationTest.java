@@ -180,8 +180,9 @@ class RestoredApplicationTest {
     private static List<String> printedCommand(Path zooCfg) throws Exception {
         CommandRun history =
                 CommandRun.of("history", "/app", "--from", zooCfg.toString(), "--since", "1h ago", "--summary");
+        // The queue's own bulk deletes further down are listed too, because they look like a second deleteall.
         List<String> commands = history.output().stream()
-                .filter(line -> line.startsWith("  matriarch restore "))
+                .filter(line -> line.startsWith("  matriarch restore ") && line.contains(" --path /app "))
                 .toList();
         assertThat(commands).as(history.text()).hasSize(1);
         List<String> words = new ArrayList<>(
