@@ -104,7 +104,7 @@ final class EarlierRuns {
             taken.computeIfAbsent(List.of(ZnodePaths.parent(path), session), key -> new ArrayList<>())
                     .add(path);
         }
-        // A session that deletes the parent too is no consumer: the accident has happened again.
+        // A session that deletes the parent too is not a consumer: the accident has happened again.
         for (String item : Objects.requireNonNullElse(taken.remove(List.of(path, session)), List.<String>of())) {
             delivered.remove(item);
             Objects.requireNonNull(peers.get(item)).add(item);
