@@ -10,11 +10,8 @@
 #   will ...      as in witness.sh; "void" is also accepted, but gets no response here
 trap '' HUP INT QUIT TERM TSTP PIPE
 # No process that is older than elect belongs to the command. Skipping those keeps the search short on a busy host.
-oldest=0
-if { read -r stat < "/proc/$PPID/stat"; } 2>/dev/null; then
-    set -- ${stat##*) }
-    oldest=${20}
-fi
+look_at_owner
+oldest=${born:-0}
 mark=
 command=
 while read -r word value; do
