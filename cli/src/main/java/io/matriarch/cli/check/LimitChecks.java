@@ -7,7 +7,7 @@ import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.server.http.internal.DiskReserve;
 import io.matriarch.server.internal.certificate.HostnameForecast;
-import io.matriarch.server.internal.monitoring.ClientReports;
+import io.matriarch.server.internal.monitoring.ReportLimit;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.storage.RealFileSystem;
 import java.util.List;
@@ -94,7 +94,7 @@ final class LimitChecks {
     }
 
     private LimitResult adminListings() {
-        long limit = ClientReports.MAX_ENTRIES;
+        long limit = ReportLimit.MAX_ENTRIES;
         Long reported = load.max("Connections:", "zk_watch_count", "zk_ephemerals_count");
         if (reported == null && tree == null) {
             return LimitResult.unknown("depends on the monitoring tools");

@@ -16,9 +16,6 @@ import java.util.function.Supplier;
 
 /** Builds the fields of the admin commands that list connections, sessions, ephemeral znodes and watches. */
 public final class ClientReports {
-    /** Deviation: listings are truncated, because copying them blocks clients. The error field gives the number of omitted entries. */
-    public static final int MAX_ENTRIES = 100_000;
-
     /** The fields to report for each connection. */
     public enum ConnectionDetail {
         /** Compat: only the first fields, for the stats command. */
@@ -29,7 +26,7 @@ public final class ClientReports {
 
     private ClientReports() {}
 
-    /** A multimap that counts hidden entries, and entries beyond {@link #MAX_ENTRIES}, instead of storing them. */
+    /** A multimap that counts hidden entries, and entries beyond {@link ReportLimit#MAX_ENTRIES}, instead of storing them. */
     private static final class Lists<K, V> {
         private final Map<K, List<V>> byKey = new LinkedHashMap<>();
         private int entries;
@@ -45,7 +42,7 @@ public final class ClientReports {
         }
 
         void add(K key, V value) {
-            if (entries < MAX_ENTRIES) {
+            if (entries < ReportLimit.MAX_ENTRIES) {
                 entries++;
                 byKey.computeIfAbsent(key, added -> new ArrayList<>()).add(value);
             } else {
@@ -73,7 +70,7 @@ public final class ClientReports {
         List<Expiry> global = inspection.expiries();
         ReportLimit limit = ReportLimit.of(inspection);
         EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
-        ephemerals.copyPaths(MAX_ENTRIES);
+        ephemerals.copyPaths(ReportLimit.MAX_ENTRIES);
         Lists<Long, String> owned = new Lists<>();
         ephemerals.paths().forEach((owner, paths) -> {
             int before = paths.size();

@@ -5,6 +5,9 @@ import io.matriarch.core.peer.PeerInspection;
 
 /** The memory for a report to an operator: what clients currently leave of the ledger's limit for output, and at least a quarter. */
 public record ReportLimit(long bytes) {
+    /** Deviation: listings are truncated, because copying them blocks clients. The error field gives the number of omitted entries. */
+    public static final int MAX_ENTRIES = 100_000;
+
     private static final int ENTRY_BYTES = 300;
 
     /** A character is in the copied state, in a buffer that doubles, in a string and in the encoded response. */
@@ -20,7 +23,7 @@ public record ReportLimit(long bytes) {
 
     /** The number of entries after which a listing is truncated. */
     public int entries() {
-        return (int) Math.min(ClientReports.MAX_ENTRIES, bytes / ENTRY_BYTES);
+        return (int) Math.min(MAX_ENTRIES, bytes / ENTRY_BYTES);
     }
 
     /** The length after which a listing is truncated. */
