@@ -1,0 +1,9 @@
+/**
+ * The annotation for classes that are not API. The subpackages hold the subjects that have no frozen class.
+ *
+ * <p>May use: the JDK.
+ */
+@NullMarked
+package io.matriarch.server.internal;
+
+import org.jspecify.annotations.NullMarked;
