@@ -2,7 +2,7 @@ package io.matriarch.server;
 
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.warmup.ElectionWarmUp;
+import io.matriarch.server.rehearsal.ElectionWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
+import io.matriarch.server.config.ConfigKeys;
+import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Restriction;
-import io.matriarch.server.http.internal.DiskReserve;
-import io.matriarch.server.internal.certificate.HostnameForecast;
-import io.matriarch.server.internal.monitoring.ReportLimit;
+import io.matriarch.server.http.DiskReserve;
+import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.server.quorum.QuorumPort;
+import io.matriarch.server.tls.HostnameForecast;
 import io.matriarch.storage.RealFileSystem;
 import java.util.List;
 import java.util.Map;

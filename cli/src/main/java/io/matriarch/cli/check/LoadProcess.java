@@ -1,7 +1,7 @@
 package io.matriarch.cli.check;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.server.config.internal.Restriction;
+import io.matriarch.server.config.Restriction;
 import io.matriarch.server.internal.host.StopReason;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;

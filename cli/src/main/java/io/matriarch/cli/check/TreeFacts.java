@@ -5,7 +5,7 @@ import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.monitoring.SequenceMonitor;
+import io.matriarch.server.metrics.SequenceMonitor;
 import io.matriarch.wire.JuteWriter;
 import java.util.Iterator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.matriarch.cli.check;
 
 import io.matriarch.server.DryStart;
+import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.server.internal.disk.ObservedLoader;
 import io.matriarch.server.internal.host.MisplacedData;
 import io.matriarch.server.internal.host.StartupException;

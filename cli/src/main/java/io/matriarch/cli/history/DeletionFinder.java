@@ -3,7 +3,7 @@ package io.matriarch.cli.history;
 import io.matriarch.cli.history.Incident.Loss;
 import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.core.tree.Znode;
-import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;

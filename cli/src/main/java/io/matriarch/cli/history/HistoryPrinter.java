@@ -1,8 +1,8 @@
 package io.matriarch.cli.history;
 
 import io.matriarch.cli.archive.RestorableRange;
-import io.matriarch.server.internal.changes.ZnodeChange;
-import io.matriarch.server.internal.sessionrecord.SessionClient;
+import io.matriarch.server.history.SessionClient;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.matriarch.cli.history;
 
 import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.terminal.AnsiStyle;
-import io.matriarch.server.internal.changes.ZnodeChange;
-import io.matriarch.server.internal.changes.ZnodeChange.Operation;
+import io.matriarch.server.history.SessionClient;
+import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange.Operation;
 import io.matriarch.server.internal.log.LogText;
-import io.matriarch.server.internal.sessionrecord.SessionClient;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.matriarch.cli.history;
 
 import io.matriarch.cli.subtree.ZnodePaths;
-import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
 

@@ -5,7 +5,7 @@ import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.history.DeletionFinder;
 import io.matriarch.cli.subtree.PlanPolicy;
 import io.matriarch.cli.subtree.ZnodePaths;
-import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.CreateContainerTxn;
 import io.matriarch.wire.txn.CreateTtlTxn;

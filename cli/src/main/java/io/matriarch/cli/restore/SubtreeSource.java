@@ -8,7 +8,7 @@ import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.ShellWords;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
-import io.matriarch.server.internal.changes.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.HashMap;

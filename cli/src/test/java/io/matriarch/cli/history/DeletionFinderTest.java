@@ -2,8 +2,8 @@ package io.matriarch.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.internal.changes.ZnodeChange;
-import io.matriarch.server.internal.changes.ZnodeChange.Operation;
+import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange.Operation;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.TxnHeader;

@@ -8,7 +8,7 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.monitoring.MetricsCollector;
+import io.matriarch.server.metrics.MetricsCollector;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

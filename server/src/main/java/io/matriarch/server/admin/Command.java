@@ -2,7 +2,6 @@ package io.matriarch.server.admin;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.monitoring.ServerReports;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,9 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.server.admin.ClientReports.ConnectionDetail;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.monitoring.ClientReports;
-import io.matriarch.server.internal.monitoring.ClientReports.ConnectionDetail;
-import io.matriarch.server.internal.monitoring.ConnectionStatus;
-import io.matriarch.server.internal.monitoring.EnsembleReports;
-import io.matriarch.server.internal.monitoring.ServerReports;
+import io.matriarch.server.internal.inspection.ConnectionStatus;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

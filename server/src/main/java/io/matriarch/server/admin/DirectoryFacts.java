@@ -1,6 +1,6 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.internal.monitoring.DataDirectories;
+import io.matriarch.server.internal.inspection.DataDirectories;
 import java.nio.file.Path;
 
 /**

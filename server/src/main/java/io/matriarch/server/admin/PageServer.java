@@ -2,7 +2,7 @@ package io.matriarch.server.admin;
 
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
-import io.matriarch.server.internal.changes.HistoryPage;
+import io.matriarch.server.history.HistoryPage;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;

@@ -1,10 +1,10 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.history.SessionClient;
+import io.matriarch.server.history.SessionRecordFiles;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.internal.sessionrecord.SessionClient;
-import io.matriarch.server.internal.sessionrecord.SessionRecordFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.matriarch.core.table.LongTable;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.core.tree.TreeLineage;
-import io.matriarch.server.http.internal.DiskReserve;
+import io.matriarch.server.http.DiskReserve;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;

@@ -3,7 +3,7 @@ package io.matriarch.server.admin;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.RestoredTree;
-import io.matriarch.server.http.internal.DiskReserve;
+import io.matriarch.server.http.DiskReserve;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StoredFile;

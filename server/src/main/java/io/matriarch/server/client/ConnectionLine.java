@@ -1,7 +1,7 @@
 package io.matriarch.server.client;
 
 import io.matriarch.core.request.ClientStats;
-import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import io.matriarch.server.internal.inspection.ConnectionStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.matriarch.server.client;
 
-import io.matriarch.server.internal.monitoring.ProcessInfo;
+import io.matriarch.server.metrics.ProcessInfo;
 import java.util.Map;
 
 /**

@@ -1,6 +1,6 @@
 package io.matriarch.server.client;
 
-import io.matriarch.server.internal.monitoring.ClientMetrics;
+import io.matriarch.server.metrics.ClientMetrics;
 import io.matriarch.server.metrics.Summary;
 import io.matriarch.wire.BigEndian;
 import io.matriarch.wire.Bytes;

@@ -3,7 +3,7 @@ package io.matriarch.server.client;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.ThrottleFigures;
-import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 

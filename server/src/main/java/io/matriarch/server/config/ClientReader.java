@@ -1,9 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.session.SessionRules;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
-import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.wire.election.HostPort;
 import java.net.InetAddress;
 import java.util.TreeSet;

@@ -1,6 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ReloadableJaas;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

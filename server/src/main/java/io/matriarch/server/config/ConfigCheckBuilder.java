@@ -1,8 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.ConfigLine.Effect;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

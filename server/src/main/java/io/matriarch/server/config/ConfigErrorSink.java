@@ -1,7 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.Key;
-
 /** Collects configuration errors. */
 @FunctionalInterface
 interface ConfigErrorSink {

@@ -7,8 +7,6 @@ import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.server.auth.AuthenticationScheme;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.LogFormat;
 import io.matriarch.wire.election.HostPort;

@@ -1,7 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.election.ElectionAlgorithm;
-import io.matriarch.server.config.internal.ConfigKeys;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,9 +2,6 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.quorum.MemberAddress;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
-import io.matriarch.server.config.internal.Restriction;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;

@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.request.ThrottleRules;
-import io.matriarch.server.config.internal.ConfigKeys;
 
 /**
  * The request and connection throttling settings (SURFACE-1.3, CLIENT-17).

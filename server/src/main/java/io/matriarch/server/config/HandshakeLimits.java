@@ -1,7 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
-
 /**
  * The token bucket that limits the rate at which connections create or resume a session (CLIENT-17). Each connection takes tokens, which
  * are refilled at a fixed rate. A connection that finds no tokens is closed. After that has happened, some connections are also dropped at

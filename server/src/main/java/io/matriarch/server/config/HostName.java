@@ -1,6 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.Key;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
-import io.matriarch.server.config.internal.ReloadableJaas;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.net.URI;

@@ -1,14 +1,12 @@
 package io.matriarch.server.config;
 
-import static io.matriarch.server.config.internal.Key.bytes;
-import static io.matriarch.server.config.internal.Key.time;
+import static io.matriarch.server.config.Key.bytes;
+import static io.matriarch.server.config.Key.time;
 
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.ThrottleRules;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.server.config.QuorumTls.ClientAuth;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
 import io.matriarch.storage.SnapshotCompression;
 import io.matriarch.wire.election.HostPort;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package io.matriarch.server.config;
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Standing;
-import io.matriarch.server.config.internal.ConfigKeys;
 
 /**
  * The settings for leader election and leader failure detection. Of their keys, ZooKeeper supports only {@code electionAlg}.

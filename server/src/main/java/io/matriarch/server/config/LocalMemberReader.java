@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
-import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;

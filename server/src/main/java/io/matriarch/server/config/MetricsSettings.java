@@ -1,7 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
-
 /**
  * The Prometheus settings, from the {@code metricsProvider.*} keys (SURFACE-5.1).
  *

@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.zab.ObserverConfig;
-import io.matriarch.server.config.internal.ConfigKeys;
 
 /**
  * The observer settings (SURFACE-1.2, SURFACE-1.3).

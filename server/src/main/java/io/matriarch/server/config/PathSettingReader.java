@@ -1,7 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.Key;
-import io.matriarch.server.config.internal.Restriction;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,7 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
-import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.wire.election.HostPort;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.matriarch.server.config;
 
-import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.storage.SnapshotCompression;
 
 /**

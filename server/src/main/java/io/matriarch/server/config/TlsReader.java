@@ -1,9 +1,6 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.QuorumTls.Use;
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
-import io.matriarch.server.config.internal.Restriction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -2,7 +2,6 @@ package io.matriarch.server.history;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
-import io.matriarch.server.internal.changes.ZnodeChange;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.SnapshotScan;

@@ -2,8 +2,6 @@ package io.matriarch.server.history;
 
 import io.matriarch.server.history.ChangeHistory.Found;
 import io.matriarch.server.history.ChangeHistory.Position;
-import io.matriarch.server.internal.changes.HistoryPage;
-import io.matriarch.server.internal.changes.ZnodeChange;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Acl;

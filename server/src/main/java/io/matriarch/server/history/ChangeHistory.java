@@ -1,8 +1,6 @@
 package io.matriarch.server.history;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.server.internal.changes.HistoryPage;
-import io.matriarch.server.internal.changes.ZnodeChange;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StorageOptions;

@@ -1,6 +1,5 @@
 package io.matriarch.server.http;
 
-import io.matriarch.server.http.internal.DiskReserve;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpContent;

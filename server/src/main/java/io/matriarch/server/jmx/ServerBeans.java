@@ -1,7 +1,6 @@
 package io.matriarch.server.jmx;
 
 import io.matriarch.server.admin.AskedServer;
-import io.matriarch.server.internal.monitoring.JmxBeans;
 
 /**
  * Registers the JMX beans of one server.

@@ -1,7 +1,5 @@
 package io.matriarch.server.rehearsal;
 
-import io.matriarch.server.internal.warmup.ElectionWarmUp;
-
 /**
  * Starts the election warm-up.
  *

@@ -6,7 +6,6 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.server.auth.AuthenticationScheme;
 import io.matriarch.server.config.ClientAccess;
-import io.matriarch.server.internal.sasl.ClientLogins;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;

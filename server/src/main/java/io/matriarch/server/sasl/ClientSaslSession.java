@@ -1,8 +1,5 @@
 package io.matriarch.server.sasl;
 
-import io.matriarch.server.internal.sasl.AcceptorExchange;
-import io.matriarch.server.internal.sasl.ClientLogins;
-import io.matriarch.server.internal.sasl.Digest;
 import io.matriarch.wire.Id;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;

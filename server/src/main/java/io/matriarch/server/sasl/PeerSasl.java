@@ -1,15 +1,6 @@
 package io.matriarch.server.sasl;
 
 import io.matriarch.server.config.QuorumSasl;
-import io.matriarch.server.internal.sasl.Digest;
-import io.matriarch.server.internal.sasl.Kerberos;
-import io.matriarch.server.internal.sasl.KerberosKeys;
-import io.matriarch.server.internal.sasl.KerberosLogin;
-import io.matriarch.server.internal.sasl.KerberosModules;
-import io.matriarch.server.internal.sasl.SaslAcceptor;
-import io.matriarch.server.internal.sasl.SaslExchange;
-import io.matriarch.server.internal.sasl.SaslInitiator;
-import io.matriarch.server.internal.sasl.SaslStage;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;

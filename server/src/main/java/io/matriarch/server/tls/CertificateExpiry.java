@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.server.internal.certificate.CertificateChains;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

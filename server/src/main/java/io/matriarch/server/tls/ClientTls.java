@@ -2,8 +2,6 @@ package io.matriarch.server.tls;
 
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.certificate.CertificateNames;
-import io.matriarch.server.internal.certificate.RemoteEndpoint;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;

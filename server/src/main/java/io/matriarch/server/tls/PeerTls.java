@@ -1,8 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.certificate.PeerHostnameVerifier;
-import io.matriarch.server.internal.certificate.RemoteEndpoint;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;

@@ -1,8 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.server.internal.certificate.KeyStoreLoader;
-import io.matriarch.server.internal.certificate.PemFile;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.certificate.RevocationCheck;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
 import java.security.cert.X509Certificate;

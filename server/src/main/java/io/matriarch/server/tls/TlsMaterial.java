@@ -1,9 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.certificate.CertificateChains;
-import io.matriarch.server.internal.certificate.RevocationCheck;
-import io.matriarch.server.internal.certificate.SubjectReportingTrustManager;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

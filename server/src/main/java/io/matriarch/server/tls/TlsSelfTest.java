@@ -1,7 +1,6 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.internal.certificate.CertificateChains;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -8,7 +8,6 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.monitoring.ServerReports;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.Readings;

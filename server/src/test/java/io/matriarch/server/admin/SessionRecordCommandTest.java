@@ -3,8 +3,8 @@ package io.matriarch.server.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.SessionWriter;
-import io.matriarch.server.internal.sessionrecord.SessionRecordFiles;
-import io.matriarch.server.internal.sessionrecord.SessionRecorder;
+import io.matriarch.server.history.SessionRecordFiles;
+import io.matriarch.server.history.SessionRecorder;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.matriarch.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.internal.monitoring.ClientMetrics;
+import io.matriarch.server.metrics.ClientMetrics;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.Readings;
 import io.matriarch.wire.Bytes;

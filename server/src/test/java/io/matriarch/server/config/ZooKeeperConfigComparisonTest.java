@@ -2,8 +2,6 @@ package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.config.internal.ConfigKeys;
-import io.matriarch.server.config.internal.Key;
 import io.matriarch.server.internal.host.CoreSetup;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;

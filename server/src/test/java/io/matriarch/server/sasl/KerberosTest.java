@@ -8,8 +8,6 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
-import io.matriarch.server.internal.sasl.KerberosLogin;
-import io.matriarch.server.internal.sasl.KerberosModules;
 import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.ServerId;

@@ -6,7 +6,6 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
-import io.matriarch.server.internal.sasl.Digest;
 import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.Bytes;

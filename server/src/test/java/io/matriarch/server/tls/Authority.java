@@ -6,7 +6,6 @@ import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.server.internal.certificate.KeyStoreLoader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

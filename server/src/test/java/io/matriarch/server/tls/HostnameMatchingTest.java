@@ -2,7 +2,6 @@ package io.matriarch.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.internal.certificate.CertificateNames;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.params.ParameterizedTest;

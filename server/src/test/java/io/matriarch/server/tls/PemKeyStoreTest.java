@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.server.internal.certificate.Der;
-import io.matriarch.server.internal.certificate.KeyStoreLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

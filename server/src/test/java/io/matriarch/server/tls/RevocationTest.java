@@ -9,8 +9,6 @@ import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.QuorumTls.Revocation;
-import io.matriarch.server.internal.certificate.KeyStoreLoader;
-import io.matriarch.server.internal.certificate.RevocationCheck;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.LinkTable;

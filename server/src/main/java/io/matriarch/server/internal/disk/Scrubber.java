@@ -1,9 +1,9 @@
 package io.matriarch.server.internal.disk;
 
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.monitoring.ServerWarnings;
 import io.matriarch.server.metrics.Counter;
 import io.matriarch.server.metrics.Metrics;
+import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.Scrub;

@@ -4,7 +4,7 @@ import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.tree.HeapEstimate;
-import io.matriarch.server.internal.monitoring.DiskMetrics;
+import io.matriarch.server.metrics.DiskMetrics;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.wire.Bytes;

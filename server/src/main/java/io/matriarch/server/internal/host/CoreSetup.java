@@ -8,8 +8,8 @@ import io.matriarch.core.request.ClientServiceConfig;
 import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.server.config.ConfigKeys;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.config.internal.ConfigKeys;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the core's configuration from the server's configuration. */

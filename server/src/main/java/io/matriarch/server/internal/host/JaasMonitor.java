@@ -2,9 +2,9 @@ package io.matriarch.server.internal.host;
 
 import io.matriarch.server.config.ClientSasl;
 import io.matriarch.server.config.QuorumSasl;
+import io.matriarch.server.config.ReloadableJaas;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.config.internal.ReloadableJaas;
-import io.matriarch.server.internal.monitoring.ServerWarnings;
+import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;

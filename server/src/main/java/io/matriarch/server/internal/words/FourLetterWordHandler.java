@@ -2,8 +2,8 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.server.metrics.Readings;
+import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.EventLoop;

@@ -1,6 +1,6 @@
 package io.matriarch.server.internal.words;
 
-import io.matriarch.server.internal.monitoring.ReportLimit;
+import io.matriarch.server.internal.inspection.ReportLimit;
 
 /**
  * Builds a response with one line per session, znode or watch, of which there may be millions. Deviation: the output is truncated, and its

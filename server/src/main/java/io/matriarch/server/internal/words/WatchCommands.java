@@ -2,7 +2,7 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.request.WatchList;
 import io.matriarch.core.watch.WatchTable;
-import io.matriarch.server.internal.monitoring.ReportLimit;
+import io.matriarch.server.internal.inspection.ReportLimit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;

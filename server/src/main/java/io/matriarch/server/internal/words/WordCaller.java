@@ -1,6 +1,6 @@
 package io.matriarch.server.internal.words;
 
-import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import io.matriarch.server.internal.inspection.ConnectionStatus;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

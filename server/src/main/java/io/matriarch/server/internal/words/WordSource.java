@@ -1,8 +1,8 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
-import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.server.metrics.MeasuredServer;
+import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.ServerId;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.server.BlockingFileSystem;
-import io.matriarch.server.internal.monitoring.DiskMetrics;
+import io.matriarch.server.metrics.DiskMetrics;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.storage.StorageOptions;

@@ -3,9 +3,9 @@ package io.matriarch.server.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.internal.log.TraceLog;
-import io.matriarch.server.internal.monitoring.StepMonitor;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.Metrics;
+import io.matriarch.server.metrics.StepMonitor;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

@@ -9,7 +9,7 @@ import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;

@@ -2,7 +2,7 @@ package io.matriarch.server.internal.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.internal.monitoring.ReportLimit;
+import io.matriarch.server.internal.inspection.ReportLimit;
 import org.junit.jupiter.api.Test;
 
 class TruncatedTextTest {

@@ -1,0 +1,30 @@
+package io.matriarch.server.metrics;
+
+import io.matriarch.server.internal.Internal;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/**
+ * Collects the conditions on this server that currently need an operator. The four-letter word {@code peer} reports them, and {@code
+ * ensemble status} and the console show each one after the server's name. Thread-safe.
+ */
+@Internal
+public final class ServerWarnings {
+    private final List<Supplier<List<String>>> sources = new CopyOnWriteArrayList<>();
+
+    /**
+     * Adds a source of warnings. The source does its own logging.
+     *
+     * @param source returns the active warnings, each a single line with the problem and the fix; called on the event loop, so it
+     *     must not block
+     */
+    public void register(Supplier<List<String>> source) {
+        sources.add(source);
+    }
+
+    /** Returns the active warnings of all sources. */
+    public List<String> active() {
+        return sources.stream().flatMap(source -> source.get().stream()).toList();
+    }
+}

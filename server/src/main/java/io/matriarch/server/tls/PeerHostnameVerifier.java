@@ -1,0 +1,77 @@
+package io.matriarch.server.tls;
+
+import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.link.AddressBook;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.election.HostPort;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies that a trusted certificate belongs to the server at the other end (host name verification). */
+final class PeerHostnameVerifier {
+    private final QuorumTls config;
+    private final AddressBook book;
+
+    PeerHostnameVerifier(QuorumTls config, AddressBook book) {
+        this.config = config;
+        this.book = book;
+    }
+
+    /** Verifies the certificate on an outgoing connection to {@code address}. Returns null to accept it, or a one-line reason. */
+    @Nullable String verifyOutgoing(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
+        return verifyOutgoing(config, certificate, address, remote);
+    }
+
+    /** The same check for a caller that is not a member. */
+    static @Nullable String verifyOutgoing(
+            QuorumTls config, X509Certificate certificate, HostPort address, InetSocketAddress remote) {
+        CertificateNames names = CertificateNames.of(certificate);
+        String literal = remote.getAddress().getHostAddress();
+        if (!config.verifiesServers() || names.include(literal) || names.include(address.host())) {
+            return null;
+        }
+        return "certificate of " + address + " is for " + names + ", not for the configured host " + address.host()
+                + " (" + literal + "); issue a certificate with this host as a subject alternative name, use one of"
+                + " the certificate's names in the server line, or set"
+                + " ssl.quorum.hostnameVerification=false";
+    }
+
+    /**
+     * Verifies the certificate on an incoming connection. Returns null to accept it, or a one-line reason.
+     *
+     * <p>Deviation: the host of any configured member is accepted, not only the reverse DNS name of the remote address. In containers, that
+     * name rarely matches the certificate. The certificate must be trusted in either case.
+     */
+    @Nullable String verifyIncoming(X509Certificate certificate, InetSocketAddress remote) {
+        CertificateNames names = CertificateNames.of(certificate);
+        String literal = remote.getAddress().getHostAddress();
+        if (!config.verifiesClients() || names.include(literal)) {
+            return null;
+        }
+        for (ServerId sid : book.sids()) {
+            MemberConfig member = book.member(sid);
+            if (member != null
+                    && member.addresses().stream().map(MemberAddress::host).anyMatch(names::include)) {
+                return null;
+            }
+        }
+        return "certificate of the server that connected from " + literal + " is for " + names
+                + ", which matches neither a configured member nor that address; issue a certificate with the host"
+                + " of a server line as a subject alternative name, or set"
+                + " ssl.quorum.clientHostnameVerification=false";
+    }
+
+    /** Returns whether {@code host} is an IP address literal. */
+    static boolean isAddress(String host) {
+        return NetUtil.createByteArrayFromIpAddressString(host) != null;
+    }
+
+    /** Returns whether the certificate matches the reverse DNS name of the remote address. May block. */
+    static boolean isNamedByDns(X509Certificate certificate, InetSocketAddress remote) {
+        return CertificateNames.of(certificate).include(remote.getAddress().getCanonicalHostName());
+    }
+}

@@ -1,0 +1,88 @@
+package io.matriarch.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Compares the tables in docs/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them. */
+class ConfigurationPageTest {
+    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final String HEADER = "| key | default | description |\n| --- | --- | --- |\n";
+
+    @Test
+    void tablesMatchTheDeclarations() throws IOException {
+        Map<String, String> tables = new LinkedHashMap<>();
+        ConfigKeys.all().forEach(key -> tables.merge(key.section, row(key), String::concat));
+        String page = Files.readString(PAGE).replace("\r\n", "\n");
+        StringBuilder generated = new StringBuilder();
+        for (String section : page.split("(?m)^(?=## )")) {
+            int start = section.indexOf(HEADER);
+            if (start < 0) {
+                generated.append(section);
+                continue;
+            }
+            String rows = tables.remove(section.substring("## ".length(), section.indexOf('\n')));
+            generated.append(section, 0, start).append(rows == null ? "" : HEADER + rows);
+            generated.append(section.substring(start).replaceFirst("(\\|.*\n)+", ""));
+        }
+        assertThat(tables.keySet())
+                .as("sections that need a heading and a table header in %s", PAGE)
+                .isEmpty();
+        if (Boolean.getBoolean("matriarch.rewrite")) {
+            Files.writeString(PAGE, generated);
+            return;
+        }
+        assertThat(page.lines().toList())
+                .as("%s is stale; regenerate it as CONTRIBUTING.md describes under 'Adding a setting'", PAGE)
+                .containsExactlyElementsOf(generated.toString().lines().toList());
+    }
+
+    @Test
+    void everyKeyHasADescription() {
+        assertThat(ConfigKeys.all())
+                .filteredOn(key -> key.description.isBlank())
+                .isEmpty();
+    }
+
+    private static String row(Key<?> key) {
+        String suffix = key.source() == Key.Source.MEMBERSHIP ? "N" : "*";
+        String name = (key.source() == Key.Source.JVM_OPTION ? "-D" : "") + key + (key.isPrefix() ? suffix : "");
+        String description = key.description.replace("|", "\\|") + range(key) + source(key);
+        return "| `" + name + "` | " + defaultOf(key) + " | " + description + " |\n";
+    }
+
+    private static String defaultOf(Key<?> key) {
+        Object value = key.defaultValue();
+        if (!key.shownDefault.isEmpty()) {
+            return key.shownDefault;
+        }
+        if (key.isYesNo()) {
+            return value.equals(true) ? "yes" : "no";
+        }
+        if (value instanceof Double number) {
+            return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+        }
+        return value.equals("") ? "none" : (value + " " + key.unit).strip();
+    }
+
+    private static String range(Key<?> key) {
+        if (key.max < Integer.MAX_VALUE) {
+            return " The range is " + key.min + " to " + key.max + ".";
+        }
+        return key.min > 0 ? " The minimum is " + key.min + "." : "";
+    }
+
+    private static String source(Key<?> key) {
+        return switch (key.source()) {
+            case FILE, MEMBERSHIP -> " *File only.*";
+            case ANY -> " `-D" + key + "` also works.";
+            case FILE_OR_PROPERTY, JVM_OPTION -> "";
+        };
+    }
+}
