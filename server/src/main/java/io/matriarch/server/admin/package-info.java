@@ -1,9 +1,9 @@
 /**
- * The admin port: ZooKeeper's AdminServer commands under {@code /commands}, and health probes (SURFACE-4).
+ * The admin port: ZooKeeper's AdminServer commands under {@code /commands}, and health probes (SURFACE-4). The {@code *Reports} classes
+ * build the fields of the responses.
  *
- * <p>Commands access the server only through {@link io.matriarch.server.admin.AskedServer}. May use: core, server.client, server.config,
- * server.history, server.http, server.metrics, server.internal.changes, server.internal.monitoring,
- * server.internal.sessionrecord.
+ * <p>Commands access the server only through {@link AskedServer}. May use: core, server.client, server.config, server.history, server.http,
+ * server.metrics, server.internal.inspection.
  */
 @NullMarked
 package io.matriarch.server.admin;

@@ -1,7 +1,11 @@
 /**
- * Reads past changes from the transaction log for the console's event streams and history, and filters them by ACL.
+ * The history of changes to znodes, for the console and {@code matriarch history}. {@link ChangeHistory} reads it from the transaction log
+ * and filters it by ACL.
  *
- * <p>Source: docs/console.md. May use: wire, core.port, core.tree, storage, server.internal.changes.
+ * <p>The log holds only session ids, so {@link SessionRecorder} keeps each writer's address and users in a bounded file in {@code dataDir}.
+ * No guarantee depends on that file, so it is never fsynced and its failures are only logged.
+ *
+ * <p>Source: docs/backup.md, docs/console.md, docs/security.md. May use: wire, core.port, core.tree, storage.
  */
 @NullMarked
 package io.matriarch.server.history;

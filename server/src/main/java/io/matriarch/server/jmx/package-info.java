@@ -1,7 +1,7 @@
 /**
- * The deprecated entry point to the JMX beans, which are in {@code server.internal.monitoring}.
+ * ZooKeeper's JMX beans, which {@link JmxBeans} registers.
  *
- * <p>May use: server.admin, server.internal.monitoring.
+ * <p>Source: SURFACE-6. May use: wire, core, server.admin, server.config, server.metrics, server.internal.inspection.
  */
 @NullMarked
 package io.matriarch.server.jmx;

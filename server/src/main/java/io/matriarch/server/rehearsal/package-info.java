@@ -1,7 +1,7 @@
 /**
- * The deprecated entry point to the election warm-up.
+ * An in-memory warm-up of elections, so that the first real one runs code that is already loaded and linked.
  *
- * <p>May use: server.internal.warmup.
+ * <p>May use: wire, core.
  */
 @NullMarked
 package io.matriarch.server.rehearsal;

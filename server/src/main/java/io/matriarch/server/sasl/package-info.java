@@ -1,8 +1,8 @@
 /**
- * SASL authentication with passwords or Kerberos. Between servers, the connecting side authenticates before any frame or packet is
- * exchanged; start reading at {@link io.matriarch.server.sasl.PeerSasl}. For clients, see {@link io.matriarch.server.sasl.ClientProofs}.
+ * SASL authentication with passwords (DIGEST-MD5) or Kerberos. Between servers, the connecting side authenticates before any frame or
+ * packet is exchanged; start reading at {@link PeerSasl}. For clients, see {@link ClientProofs}.
  *
- * <p>Source: ELECTION-1.10, ZAB-2.3. May use: wire, server.config, server.link, server.internal.sasl, Netty.
+ * <p>Source: ELECTION-1.10, ZAB-2.3. May use: wire, core, server.auth, server.config, server.link, Netty.
  */
 @NullMarked
 package io.matriarch.server.sasl;

@@ -1,9 +1,8 @@
 /**
- * TLS for all ports: plaintext detection, handshakes and certificate verification. {@link io.matriarch.server.tls.PeerTls} handles other
- * servers, and {@link io.matriarch.server.tls.ClientTls} handles clients.
+ * TLS for all ports: key stores, plaintext detection, handshakes and certificate verification. {@link PeerTls} handles other servers, and
+ * {@link ClientTls} handles clients.
  *
- * <p>Source: ELECTION-1.9, ZAB-2.2, CLIENT-18, SURFACE-9. May use: server.config, server.link, server.metrics, server.internal.certificate,
- * Netty, the JDK's TLS.
+ * <p>Source: ELECTION-1.9, ZAB-2.2, CLIENT-18, SURFACE-9. May use: wire, core.quorum, server.config, server.link, server.metrics, Netty.
  */
 @NullMarked
 package io.matriarch.server.tls;

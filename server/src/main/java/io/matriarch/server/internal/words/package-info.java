@@ -1,7 +1,7 @@
 /**
  * The four-letter words of the client port.
  *
- * <p>Source: SURFACE-3. May use: wire, core, server.config, server.metrics, server.internal.monitoring.
+ * <p>Source: SURFACE-3. May use: wire, core, server.config, server.metrics, server.internal.inspection.
  */
 @NullMarked
 package io.matriarch.server.internal.words;
