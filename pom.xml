@@ -26,7 +26,7 @@
   <!-- In dependency order. -->
   <modules>
     <module>wire</module>
-    <module>harness</module>
+    <module>tooling/harness</module>
     <module>core</module>
     <module>storage</module>
     <module>sim</module>
@@ -34,19 +34,19 @@
     <module>candidate</module>
     <module>testkit</module>
     <module>spring-boot</module>
-    <module>lambdas</module>
+    <module>tooling/lambdas</module>
     <module>cli</module>
-    <module>compat</module>
-    <module>bench</module>
-    <module>bench/jmh</module>
+    <module>tooling/compat</module>
+    <module>tooling/bench</module>
+    <module>tooling/bench/jmh</module>
     <module>dist</module>
     <module>dist/debian</module>
     <module>dist/kubernetes</module>
     <!-- The published artifacts that differ from the modules above. -->
-    <module>publish/server</module>
-    <module>publish/testkit</module>
-    <module>publish/bom</module>
-    <module>outside</module>
+    <module>tooling/publish/server</module>
+    <module>tooling/publish/testkit</module>
+    <module>tooling/publish/bom</module>
+    <module>tooling/outside</module>
   </modules>
 
   <properties>
@@ -178,7 +178,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Shared by publish/server and publish/testkit, which must relocate alike. -->
+          <!-- Shared by tooling/publish/server and tooling/publish/testkit, which must relocate alike. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
@@ -246,7 +246,7 @@
 
   <profiles>
     <profile>
-      <!-- Also builds source and Javadoc jars: mvn install -Ppublish -DskipTests -pl publish/bom,publish/testkit,spring-boot -am -->
+      <!-- Also builds source and Javadoc jars: mvn install -Ppublish -DskipTests -pl tooling/publish/bom,tooling/publish/testkit,spring-boot -am -->
       <id>publish</id>
       <build>
         <plugins>
@@ -315,7 +315,11 @@
                 <goals><goal>check</goal></goals>
                 <configuration>
                   <java>
-                    <includes><include>*/src/*/java/**/*.java</include><include>*/*/src/*/java/**/*.java</include></includes>
+                    <includes>
+                      <include>*/src/*/java/**/*.java</include>
+                      <include>*/*/src/*/java/**/*.java</include>
+                      <include>tooling/bench/jmh/src/*/java/**/*.java</include>
+                    </includes>
                     <excludes><exclude>examples/**</exclude><exclude>target/**</exclude></excludes>
                   </java>
                 </configuration>

@@ -6,7 +6,7 @@
     <artifactId>matriarch</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- publish/server builds the published matriarch-server artifact from this module. -->
+  <!-- tooling/publish/server builds the published matriarch-server artifact from this module. -->
   <artifactId>matriarch-server-classes</artifactId>
   <name>Matriarch :: server</name>
   <description>The host of the core: sockets, files, clock and configuration</description>

@@ -6,7 +6,7 @@
     <artifactId>matriarch</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- publish/testkit builds the published matriarch-testkit artifact from this module. -->
+  <!-- tooling/publish/testkit builds the published matriarch-testkit artifact from this module. -->
   <artifactId>matriarch-testkit-classes</artifactId>
   <name>Matriarch :: testkit</name>
   <description>Servers and ensembles inside a JUnit test</description>

@@ -48,9 +48,9 @@ jobs:
           - suite: simulation
             command: bin/matriarch simulate --for 30m --jobs 2
           - suite: matrix
-            command: mvn verify -Pmatrix -pl compat,bench -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
+            command: mvn verify -Pmatrix -pl tooling/compat,tooling/bench -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
           - suite: faults
-            command: mvn verify -Pfaults -pl compat -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
+            command: mvn verify -Pfaults -pl tooling/compat -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
           - suite: fuzzing
             command: mvn verify -pl server -am -Dtest='Generated*Test' -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.minutes=2
           - suite: soak
@@ -79,4 +79,4 @@ jobs:
           name: ${{ matrix.suite }}-reports
           path: |
             **/target/*-reports/
-            compat/target/version-matrix.txt
+            tooling/compat/target/version-matrix.txt

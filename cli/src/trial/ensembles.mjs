@@ -2,7 +2,7 @@
 //
 //     node --experimental-websocket cli/src/trial/ensembles.mjs PICTURES [TRIAL…]
 //
-// Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl bench -am -DskipTests"), closed
+// Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl tooling/bench -am -DskipTests"), closed
 // (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours), classic (one address of a
 // clientPort= ensemble, long names, then no quorum), names (ACLs and awkward names and data, on the admin port, then a server down),
 // partial (undiscoverable servers), playground. MATRIARCH overrides the path of bin/matriarch. Exit code 1 if a trial fails.
@@ -61,7 +61,7 @@ async function ensemble(name, size, { isApache = false, isClassic = false, isHid
       ...(isHidden ? [`clientPort=${ports[3 * i + 2]}`, 'clientPortAddress=127.0.0.1'] : []), ...(size > 1 ? members : []),
       ...(size === 1 || isClassic ? [`clientPort=${ports[2]}`, `clientPortAddress=127.0.0.${i + 1}`] : []), ''].join('\n'));
     const child = isApache
-      ? begin('java', ['-Xmx128m', '-cp', join(root, 'harness/target/apache-lib/*'),
+      ? begin('java', ['-Xmx128m', '-cp', join(root, 'tooling/harness/target/apache-lib/*'),
         'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(home, 'zoo.cfg')])
       : begin(matriarch, ['server', join(home, 'zoo.cfg')], { JVMFLAGS: '-Xmx192m', MATRIARCH_BUILD: 'never' });
     child.stdout.resume();

@@ -1,0 +1,15 @@
+#!/bin/sh
+# Runs the overload generator; see docs/testing.md. Without arguments, it lists the options.
+# Build first: mvn package -pl tooling/compat -am -DskipTests
+# MATRIARCH names another launcher than this clone's bin/matriarch.
+set -eu
+
+home=$(CDPATH='' cd -- "$(dirname -- "$0")/../../../.." && pwd)
+if [ ! -d "$home/tooling/compat/target/test-classes/io/matriarch/compat/overload" ]; then
+    echo "overload.sh: the generator is not built; run: mvn package -pl tooling/compat -am -DskipTests" >&2
+    exit 2
+fi
+exec java -Xms1g -Xmx2g -Xmn256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+    -Dmatriarch.home="$home" -Dmatriarch.launcher="${MATRIARCH:-$home/bin/matriarch}" \
+    -cp "$home/tooling/compat/target/test-classes:$home/tooling/harness/target/classes:$home/wire/target/classes:$home/tooling/compat/target/apache-admin/*" \
+    io.matriarch.compat.overload.OverloadRun "$@"
