@@ -25,6 +25,7 @@
 
   <!-- In dependency order. -->
   <modules>
+    <module>tooling/rules</module>
     <module>wire</module>
     <module>tooling/harness</module>
     <module>core</module>
@@ -81,6 +82,7 @@
     <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.13.4</junit.version>

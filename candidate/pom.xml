@@ -23,7 +23,7 @@
     </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- For CandidacyMetrics. Applications that use it already have Micrometer. -->
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.16.9</version><optional>true</optional></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version><optional>true</optional></dependency>
     <!-- For ServiceDirectory. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><optional>true</optional></dependency>
     <!-- Needed by the ZooKeeper server that the tests run, which is in the client's jar. -->

@@ -19,7 +19,7 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.16.9</version></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
     <dependency>
       <!-- Only for the package cli.option. Servers are started with bin/matriarch, so their classes stay off this class path. -->
       <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId>

@@ -191,7 +191,7 @@ class OptionConventionTest {
     }
 
     static Stream<String> releasedCommands() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/house/released-options.txt")).stream()
+        return Files.readAllLines(Path.of("src/test/resources/released-options.txt")).stream()
                 .filter(line -> !line.startsWith("#"));
     }
 

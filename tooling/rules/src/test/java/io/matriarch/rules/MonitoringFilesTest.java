@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the alerts and dashboards in the monitoring directory. Its try.sh runs them against real servers. */
 class MonitoringFilesTest {
-    private static final Path MONITORING = House.root().resolve("monitoring");
+    private static final Path MONITORING = Repository.root().resolve("monitoring");
     private static final Pattern ALERT = Pattern.compile("(?m)^ *- alert: *(\\w+)");
     private static final Pattern TEST_CASE = Pattern.compile("(?m)^  - ");
 

@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNCHRONIZED;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -31,7 +31,7 @@ class DeterministicCoreTest {
                 .should()
                 .callCodeUnitWhere(calls)
                 .because(why)
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
     }
 
     /** Calls of {@code owner}'s members of these names, with any arguments. */
@@ -78,7 +78,7 @@ class DeterministicCoreTest {
                 .dependOnClassesThat()
                 .areAssignableTo(ThreadLocal.class)
                 .because("everything that happens enters the core through Peer.step")
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
     }
 
     @Test
@@ -90,7 +90,7 @@ class DeterministicCoreTest {
                 .should()
                 .haveModifier(SYNCHRONIZED)
                 .because("one thread owns the core")
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
         neverCalls("one thread owns the core", calls(Object.class, "wait", "notify", "notifyAll"));
     }
 
@@ -112,11 +112,11 @@ class DeterministicCoreTest {
     }
 
     @Test
-    void noChanceOfItsOwn() {
-        neverCalls("chance comes from the peer's seed", call(Random.class, "<init>"));
-        neverCalls("chance comes from the peer's seed", calls(Math.class, "random"));
-        neverCalls("chance comes from the peer's seed", calls(UUID.class, "randomUUID"));
-        neverCalls("chance comes from the peer's seed", calls(java.util.Collections.class, "shuffle"));
+    void noRandomnessOfItsOwn() {
+        neverCalls("randomness comes from the peer's seed", call(Random.class, "<init>"));
+        neverCalls("randomness comes from the peer's seed", calls(Math.class, "random"));
+        neverCalls("randomness comes from the peer's seed", calls(UUID.class, "randomUUID"));
+        neverCalls("randomness comes from the peer's seed", calls(java.util.Collections.class, "shuffle"));
         // Their order changes from process to process. Empty ones have none.
         neverCalls(
                 "iteration must not depend on the process",

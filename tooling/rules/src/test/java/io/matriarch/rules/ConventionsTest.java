@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Checks the naming and test rules of CONTRIBUTING.md. */
-class WordsTest {
+class ConventionsTest {
     /** These words say nothing about a class. Suffixes such as Handler, Factory or Config are welcome. */
     private static final Pattern EMPTY_WORD = Pattern.compile("(Helper|Utils?|Impl)(?![a-z])");
 
@@ -19,8 +19,8 @@ class WordsTest {
     @Test
     void classNames_useMeaningfulStandardWords() {
         // Public classes of these modules cannot be renamed.
-        List<String> frozen = House.lines(Path.of("src", "test", "resources", "house", "public-api.txt"));
-        assertThat(House.CLASSES.stream()
+        List<String> frozen = Repository.lines(Path.of("src", "test", "resources", "public-api.txt"));
+        assertThat(MainClasses.ALL.stream()
                         .filter(type -> !frozen.contains(type.getName()))
                         .map(JavaClass::getSimpleName)
                         .filter(name -> EMPTY_WORD.matcher(name).find()
@@ -29,24 +29,24 @@ class WordsTest {
     }
 
     @Test
-    void everyPackage_saysWhatItIs() {
-        List<Path> silent = House.sources("main").stream()
+    void everyPackage_isDocumented() {
+        List<Path> undocumented = Repository.sources("main").stream()
                 .map(Path::getParent)
                 .distinct()
                 .filter(directory ->
                         !directory.resolve("package-info.java").toFile().exists())
                 .toList();
-        assertThat(silent).isEmpty();
+        assertThat(undocumented).isEmpty();
     }
 
     @Test
-    void tests_neitherSleepNorRestNorRepeat() {
+    void tests_haveNoSleepsRerunsOrMocks_andAreEnabled() {
         Pattern forbidden = Pattern.compile("\\.sleep\\(|@Disabled|@RepeatedTest|@RetryingTest|org\\.mockito");
-        List<String> found = House.sources("test").stream()
-                .filter(file -> !file.endsWith("WordsTest.java"))
-                .flatMap(file -> House.lines(file).stream()
+        List<String> found = Repository.sources("test").stream()
+                .filter(file -> !file.endsWith("ConventionsTest.java"))
+                .flatMap(file -> Repository.lines(file).stream()
                         .filter(line -> forbidden.matcher(line).find())
-                        .map(line -> House.root().relativize(file) + ": " + line.trim()))
+                        .map(line -> Repository.root().relativize(file) + ": " + line.trim()))
                 .toList();
         assertThat(found).isEmpty();
     }

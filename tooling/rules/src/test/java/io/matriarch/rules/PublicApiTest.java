@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** Freezes the public classes and members of server, candidate and testkit, except in packages named {@code internal}. */
 class PublicApiTest {
-    private static final Path FROZEN = Path.of("src", "test", "resources", "house", "public-api.txt");
+    private static final Path FROZEN = Path.of("src", "test", "resources", "public-api.txt");
     private static final Path PRESENT = Path.of("target", "public-api.txt");
-    private static final Pattern MODULES = Pattern.compile(
-            ".*/(server|candidate|testkit)/target/.*" + "|.*/matriarch-(server|candidate|testkit)-[^/]*\\.jar!.*");
+    private static final Pattern MODULES = Pattern.compile("io\\.matriarch\\.(server|candidate|testkit)\\..*");
 
     /** Public only for the command-line tools. It cannot be in an internal package, because it calls the package-private readers. */
     private static final String TOOL_CONFIG = "io.matriarch.server.config.ToolConfig";
@@ -32,7 +31,7 @@ class PublicApiTest {
 
     @BeforeAll
     static void read() throws IOException {
-        frozen = House.lines(FROZEN);
+        frozen = Repository.lines(FROZEN);
         present = present();
         Files.write(PRESENT, present);
     }
@@ -50,7 +49,7 @@ class PublicApiTest {
         assertThat(present.stream().filter(entry -> !entry.contains(" : ") && !listed.contains(entry)))
                 .as(
                         "new public classes: move them to a package named internal, or, if they are for users, copy their entries from"
-                                + " cli/%s to cli/%s",
+                                + " %s to %s in tooling/rules",
                         PRESENT, FROZEN)
                 .isEmpty();
     }
@@ -58,11 +57,8 @@ class PublicApiTest {
     /** Returns one entry per public class, and one of the form {@code name : type} per public member. */
     private static SortedSet<String> present() {
         SortedSet<String> members = new TreeSet<>();
-        for (JavaClass type : House.CLASSES) {
-            boolean isPublished = type.getSource()
-                    .map(source -> MODULES.matcher(source.getUri().toString()).matches())
-                    .orElse(false);
-            if (isPublished && isVisible(type)) {
+        for (JavaClass type : MainClasses.ALL) {
+            if (MODULES.matcher(type.getName()).matches() && isVisible(type)) {
                 members.add(type.getName());
                 for (JavaField field : type.getFields()) {
                     if (isPublic(field.getModifiers())) {

@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,9 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -34,7 +35,7 @@ class DocumentedExamplesTest {
     private static final Pattern JAVADOC = Pattern.compile("<pre>\\{@code\\n(.*?)}</pre>", Pattern.DOTALL);
 
     /** What an example speaks of besides the library. */
-    private static final String AROUND = """
+    private static final String TEMPLATE = """
             import static java.nio.charset.StandardCharsets.UTF_8;
             import io.matriarch.candidate.*;
             import io.matriarch.server.MatriarchServer;
@@ -70,8 +71,9 @@ class DocumentedExamplesTest {
     @Test
     void everyExample_compiles() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (String page : List.of("../docs/last-will.md", "../docs/installation.md", "../README.md")) {
-            String text = Snippets.withoutQuotes(Files.readString(Path.of(page)));
+        for (String page : List.of("docs/last-will.md", "docs/installation.md", "README.md")) {
+            String text =
+                    Snippets.withoutQuotes(Files.readString(Repository.root().resolve(page)));
             all(INDENTED, FENCED.matcher(text).replaceAll("")).stream()
                     .filter(DocumentedExamplesTest::isJava)
                     .forEach(examples::add);
@@ -79,7 +81,7 @@ class DocumentedExamplesTest {
         }
         int onPages = examples.size();
         for (String type : List.of("Candidacy", "ElectionSession")) {
-            Path source = Path.of("../candidate/src/main/java/io/matriarch/candidate", type + ".java");
+            Path source = Repository.root().resolve("candidate/src/main/java/io/matriarch/candidate/" + type + ".java");
             all(JAVADOC, Files.readString(source)).forEach(code -> examples.add(code.replaceAll("(?m)^ \\* ?", "")));
         }
         assertThat(onPages).as("examples on pages").isPositive();
@@ -91,9 +93,9 @@ class DocumentedExamplesTest {
 
     @Test
     void everyMarkedBlock_equalsItsRegionInTheExamples() throws IOException {
-        Snippets snippets = Snippets.read(House.root().resolve("examples"));
-        List<Path> pages = new ArrayList<>(List.of(House.root().resolve("README.md")));
-        try (Stream<Path> docs = Files.walk(House.root().resolve("docs"))) {
+        Snippets snippets = Snippets.read(Repository.root().resolve("examples"));
+        List<Path> pages = new ArrayList<>(List.of(Repository.root().resolve("README.md")));
+        try (Stream<Path> docs = Files.walk(Repository.root().resolve("docs"))) {
             docs.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
         for (Path page : pages) {
@@ -113,7 +115,8 @@ class DocumentedExamplesTest {
     void everyJavaBlock_hasAMarker(String page) throws IOException {
         assertThat(all(
                         FENCED,
-                        Snippets.withoutQuotes(Files.readString(House.root().resolve(page)))))
+                        Snippets.withoutQuotes(
+                                Files.readString(Repository.root().resolve(page)))))
                 .isEmpty();
     }
 
@@ -155,7 +158,7 @@ class DocumentedExamplesTest {
 
     /** What the compiler says of the statements; "..." stands for what the reader adds. */
     private String errors(String statements) {
-        String source = AROUND.formatted(statements.replace("...", ""));
+        String source = TEMPLATE.formatted(statements.replace("...", ""));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         JavaFileObject file =
                 new SimpleJavaFileObject(URI.create("memory:///Example.java"), JavaFileObject.Kind.SOURCE) {
@@ -164,11 +167,11 @@ class DocumentedExamplesTest {
                         return source;
                     }
                 };
-        StringWriter said = new StringWriter();
-        List<String> options =
-                List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", directory.toString());
-        boolean isSound =
-                compiler.getTask(said, null, null, options, null, List.of(file)).call();
-        return isSound ? "" : said.toString();
+        StringWriter output = new StringWriter();
+        String classPath = MainClasses.DIRECTORY + File.pathSeparator + System.getProperty("java.class.path");
+        List<String> options = List.of("-proc:none", "-cp", classPath, "-d", directory.toString());
+        boolean compiles = compiler.getTask(output, null, null, options, null, List.of(file))
+                .call();
+        return compiles ? "" : output.toString();
     }
 }

@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the pages and the code refer to is there: files, headings, rules of the protocol. */
-class PagesTest {
+class ReferencesTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
     private static final Pattern RULE =
             Pattern.compile("\\b(?:ELECTION|ZAB|DISK|CLIENT|KEEPER|SURFACE)-[A-Z]?\\d+(?:\\.\\d+)*");
@@ -35,7 +35,7 @@ class PagesTest {
             Matcher link = LINK.matcher(text(page));
             while (link.find()) {
                 if (!link.group(1).contains("://") && !exists(page, link.group(1), link.group(2))) {
-                    broken.add(House.root().relativize(page) + ": " + link.group());
+                    broken.add(Repository.root().relativize(page) + ": " + link.group());
                 }
             }
         }
@@ -57,7 +57,7 @@ class PagesTest {
             Matcher cited = RULE.matcher(text(file));
             while (cited.find()) {
                 if (!defined.contains(cited.group())) {
-                    unknown.add(House.root().relativize(file) + ": " + cited.group());
+                    unknown.add(Repository.root().relativize(file) + ": " + cited.group());
                 }
             }
         }
@@ -70,8 +70,8 @@ class PagesTest {
         for (Path file : sources()) {
             Matcher named = PAGE_IN_CODE.matcher(text(file));
             while (named.find()) {
-                if (!Files.exists(House.root().resolve(named.group()))) {
-                    missing.add(House.root().relativize(file) + ": " + named.group());
+                if (!Files.exists(Repository.root().resolve(named.group()))) {
+                    missing.add(Repository.root().relativize(file) + ": " + named.group());
                 }
             }
         }
@@ -100,13 +100,13 @@ class PagesTest {
     }
 
     private static List<Path> sources() {
-        return Stream.concat(House.sources("main").stream(), House.sources("test").stream())
+        return Stream.concat(Repository.sources("main").stream(), Repository.sources("test").stream())
                 .toList();
     }
 
     private static List<Path> pages() {
-        try (Stream<Path> top = Files.list(House.root());
-                Stream<Path> docs = Files.walk(House.root().resolve("docs"))) {
+        try (Stream<Path> top = Files.list(Repository.root());
+                Stream<Path> docs = Files.walk(Repository.root().resolve("docs"))) {
             return Stream.concat(top, docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .sorted()

@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ class MethodLengthTest {
 
     @Test
     void methods_areWithinTheLimit() throws IOException {
-        assertThat(longMethods(House.sources("main")))
+        assertThat(longMethods(Repository.sources("main")))
                 .as("methods with more than %d lines: extract the steps that have a name of their own", MAX_LINES)
                 .isEmpty();
     }

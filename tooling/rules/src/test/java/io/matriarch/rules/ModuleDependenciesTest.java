@@ -1,4 +1,4 @@
-package io.matriarch.house;
+package io.matriarch.rules;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who may use whom: the table of docs/architecture.md. */
-class ModuleArrowsTest {
+/** Enforces the table of modules in docs/architecture.md. */
+class ModuleDependenciesTest {
     /** The JDK, and annotations without code. */
-    private static final String[] GROUND = {"java..", "javax.net.ssl..", "org.jspecify.."};
+    private static final String[] ALWAYS_ALLOWED = {"java..", "javax.net.ssl..", "org.jspecify.."};
 
-    private static void mayUse(String module, String... packages) {
-        List<String> allowed = new ArrayList<>(Arrays.asList(GROUND));
+    static void mayUse(String module, String... packages) {
+        List<String> allowed = new ArrayList<>(Arrays.asList(ALWAYS_ALLOWED));
         allowed.add("io.matriarch." + module + "..");
         allowed.addAll(Arrays.asList(packages));
         classes()
@@ -24,7 +24,7 @@ class ModuleArrowsTest {
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(allowed.toArray(String[]::new))
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
     }
 
     @Test
@@ -100,7 +100,7 @@ class ModuleArrowsTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.matriarch.lambdas..", "org.objectweb.asm..")
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
     }
 
     @Test
@@ -114,11 +114,11 @@ class ModuleArrowsTest {
                 "org.apache.zookeeper.client..");
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.matriarch.harness..")
+                .resideOutsideOfPackages("io.matriarch.harness..", "io.matriarch.bench..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.matriarch.harness..")
-                .check(House.CLASSES);
+                .check(MainClasses.ALL);
     }
 
     @Test
@@ -128,6 +128,6 @@ class ModuleArrowsTest {
 
     @Test
     void packages_haveNoCycles() {
-        slices().matching("io.matriarch.(**)").should().beFreeOfCycles().check(House.CLASSES);
+        slices().matching("io.matriarch.(**)").should().beFreeOfCycles().check(MainClasses.ALL);
     }
 }

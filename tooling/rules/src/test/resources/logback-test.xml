@@ -1,0 +1,4 @@
+<configuration>
+  <!-- ArchUnit logs every imported class. -->
+  <root level="OFF"/>
+</configuration>
