@@ -58,6 +58,16 @@ public final class ZnodePath {
         return slash == 0 ? ROOT : path.substring(0, slash);
     }
 
+    /** Like {@link #parentOf}, but the root is its own parent. */
+    public static String parentOrRoot(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+
+    /** The path of the child {@code name} of a valid path. */
+    public static String childOf(String parent, String name) {
+        return parent.equals(ROOT) ? ROOT + name : parent + "/" + name;
+    }
+
     /** The last component of a valid path; empty for the root. */
     public static String nameOf(String path) {
         return path.substring(path.lastIndexOf('/') + 1);

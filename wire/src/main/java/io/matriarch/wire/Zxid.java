@@ -1,5 +1,7 @@
 package io.matriarch.wire;
 
+import io.matriarch.wire.text.Hex;
+
 /**
  * A transaction id, with the epoch in the high 32 bits and a counter in the low 32 bits. Zxids compare as signed 64-bit numbers. {@link
  * #NONE} (-1) means that a server has no usable history (ZAB-5).
@@ -86,6 +88,6 @@ public record Zxid(long value) implements Comparable<Zxid> {
 
     @Override
     public String toString() {
-        return "0x" + Long.toHexString(value);
+        return Hex.of(value);
     }
 }

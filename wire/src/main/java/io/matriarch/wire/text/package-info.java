@@ -1,0 +1,5 @@
+/** Text encodings that the server and the tools share: JSON strings, shell words, hexadecimal ids and sizes. */
+@NullMarked
+package io.matriarch.wire.text;
+
+import org.jspecify.annotations.NullMarked;
