@@ -2,6 +2,8 @@ package io.matriarch.bench.report;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
 import io.matriarch.bench.etcd.EtcdLoad;
+import io.matriarch.bench.report.result.ReportMetric;
+import io.matriarch.bench.run.Implementation;
 import io.matriarch.harness.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.matriarch.bench.report;
 
+import io.matriarch.bench.run.Implementation;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,5 +1,8 @@
 package io.matriarch.bench.report;
 
+import io.matriarch.bench.report.result.ReportMetric;
+import io.matriarch.bench.report.result.Value;
+import io.matriarch.bench.run.Implementation;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;

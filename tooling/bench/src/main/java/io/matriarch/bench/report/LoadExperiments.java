@@ -1,5 +1,7 @@
 package io.matriarch.bench.report;
 
+import io.matriarch.bench.report.result.ReportMetric;
+import io.matriarch.bench.run.Implementation;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.CycleLoad;

@@ -1,5 +1,6 @@
 package io.matriarch.bench.report;
 
+import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.RequestGenerator;

@@ -1,6 +1,12 @@
 package io.matriarch.bench.report;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.bench.report.html.Notes;
+import io.matriarch.bench.report.html.Page;
+import io.matriarch.bench.report.result.Outcome;
+import io.matriarch.bench.report.result.ResultStore;
+import io.matriarch.bench.report.result.Value;
+import io.matriarch.bench.run.Implementation;
 import io.matriarch.harness.ensemble.Flavor;
 import java.io.File;
 import java.io.IOException;

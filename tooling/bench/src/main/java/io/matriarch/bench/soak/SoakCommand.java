@@ -1,6 +1,6 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.progress.RecipesCommand;
+import io.matriarch.bench.soak.recipes.RecipesCommand;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.option.TimeSpan;

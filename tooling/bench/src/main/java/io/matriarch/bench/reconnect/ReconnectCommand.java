@@ -1,0 +1,169 @@
+package io.matriarch.bench.reconnect;
+
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.ReconnectLoad;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code matriarch bench reconnect}: kills and restarts all servers, then reconnects all clients at once, together with some new clients.
+ * Exits with 0 if no session was lost, otherwise with 1.
+ */
+@Command(
+        name = "reconnect",
+        mixinStandardHelpOptions = true,
+        description = "Measures how long clients take to reconnect after a restart of all servers.")
+public final class ReconnectCommand implements Callable<Integer> {
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final String LINE = "%-16s  %7s  %12s  %8s  %13s  %11s  %14s  %13s%n";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "N",
+            split = ",",
+            defaultValue = "500,5000",
+            description = "Client counts to measure, separated by commas (default 500,5000).")
+    private List<Integer> clientCounts;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Restarts per client count (default 3).")
+    private int rounds;
+
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size (default 3).")
+    private int servers;
+
+    @Option(
+            names = {"--flavor", "--flavour"},
+            paramLabel = "NAME",
+            description = "Measure only matriarch or only apache.")
+    private @Nullable Flavor flavor;
+
+    /** Creates the command; picocli sets the options. */
+    public ReconnectCommand() {}
+
+    @Override
+    public Integer call() throws IOException {
+        if (rounds < 1
+                || servers < 1
+                || servers > 9
+                || clientCounts.stream().anyMatch(size -> size < 1 || size > 15_000)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--rounds must be at least 1, --servers from 1 to 9, and each --clients"
+                            + " value from 1 to 15000");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        Installation.prepare(spec.commandLine().getErr()::println);
+        out.printf(
+                Locale.ROOT,
+                "%d servers, killed and restarted; medians of %d rounds, in ms from the first connection attempt%n%n",
+                servers,
+                rounds);
+        out.printf(
+                Locale.ROOT,
+                LINE,
+                "server",
+                "clients",
+                "all resumed",
+                "/client",
+                "p50 resumed",
+                "p50 new",
+                "CPU/client",
+                "lost sessions");
+        int lost = 0;
+        for (int size : clientCounts) {
+            for (Flavor each : Flavor.values()) {
+                lost += flavor == null || flavor == each ? measure(each, size, out) : 0;
+            }
+        }
+        return lost == 0 ? 0 : 1;
+    }
+
+    /** Prints one row of results and returns the number of lost sessions. */
+    private int measure(Flavor of, int size, PrintWriter out) throws IOException {
+        EnsembleOptions options = EnsembleOptions.of(
+                        ChildProcesses.temporaryDirectory("matriarch-bench-reconnect-"), of, servers)
+                .withHeapMegabytes(512)
+                .withApacheLogLevel("WARN");
+        List<ReconnectLoad.Result> returns = new ArrayList<>();
+        List<Double> cpuMillis = new ArrayList<>();
+        try (EnsembleProcess ensemble = EnsembleProcess.start(options);
+                ReconnectLoad clients = new ReconnectLoad(
+                        ensemble.servers().stream()
+                                .map(ServerProcess::clientAddress)
+                                .toList(),
+                        size)) {
+            clients.arrive(BOUND);
+            for (int i = 0; i < rounds; i++) {
+                clients.leave();
+                ensemble.servers().forEach(ServerProcess::signalKill);
+                ensemble.servers().forEach(ServerProcess::kill);
+                ensemble.startAll();
+                ensemble.awaitServing(BOUND);
+                double before = cpuMillis(ensemble);
+                returns.add(clients.comeBack(BOUND));
+                cpuMillis.add((cpuMillis(ensemble) - before) / size);
+            }
+        }
+        double all = median(returns, Comparator.comparing(ReconnectLoad.Result::allMillis))
+                .allMillis();
+        int lost = returns.stream().mapToInt(ReconnectLoad.Result::lostSessions).sum();
+        out.printf(
+                Locale.ROOT,
+                LINE,
+                of.label(),
+                size,
+                figure(all),
+                String.format(Locale.ROOT, "%.3f", all / size),
+                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::medianMillis))
+                        .medianMillis()),
+                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::newMedianMillis))
+                        .newMedianMillis()),
+                String.format(
+                        Locale.ROOT,
+                        "%.3f",
+                        cpuMillis.stream().sorted().toList().get(cpuMillis.size() / 2)),
+                lost);
+        out.flush();
+        return lost;
+    }
+
+    /** Returns the total CPU time of all servers, which other load on the machine barely affects. */
+    private static double cpuMillis(EnsembleProcess ensemble) {
+        return ensemble.servers().stream()
+                .mapToDouble(server -> server.cpuTime().toNanos() / 1e6)
+                .sum();
+    }
+
+    private static ReconnectLoad.Result median(
+            List<ReconnectLoad.Result> returns, Comparator<ReconnectLoad.Result> order) {
+        return returns.stream().sorted(order).toList().get(returns.size() / 2);
+    }
+
+    private static String figure(double millis) {
+        return String.format(Locale.ROOT, "%.0f", millis);
+    }
+}

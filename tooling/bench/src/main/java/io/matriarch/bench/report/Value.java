@@ -1,8 +1,0 @@
-package io.matriarch.bench.report;
-
-/**
- * One measured value of a metric.
- * @param at the x position on the curve; 0 for a table row
- * @param cpuMicros the total server CPU time per operation; 0 if not applicable
- */
-record Value(ReportMetric figure, double at, double value, double cpuMicros) {}

@@ -1,0 +1,123 @@
+package io.matriarch.bench.report.html;
+
+import static io.matriarch.bench.report.html.Markup.format;
+
+import io.matriarch.bench.report.result.ReportMetric;
+import io.matriarch.bench.run.Implementation;
+import java.util.Map;
+import java.util.NavigableMap;
+
+/** Draws one line per implementation. Both axes are logarithmic, except that the number of servers is linear. */
+final class CurvePlot {
+    static final int WIDTH = 640;
+    static final int HEIGHT = 300;
+    private static final int LEFT = 70;
+    private static final int RIGHT = 600;
+    private static final int TOP = 16;
+    private static final int BOTTOM = 250;
+    private static final int MOST_COUNTED = 10;
+
+    private final ReportMetric figure;
+    private final Map<Implementation, NavigableMap<Double, Series>> curves;
+    private final boolean isCounted;
+    private final double fromX;
+    private final double toX;
+    private final double fromY;
+    private final double toY;
+
+    CurvePlot(ReportMetric figure, Map<Implementation, NavigableMap<Double, Series>> curves) {
+        this.figure = figure;
+        this.curves = curves;
+        double greatest = curves.values().stream()
+                .mapToDouble(NavigableMap::lastKey)
+                .max()
+                .orElse(1);
+        double least = curves.values().stream()
+                .mapToDouble(NavigableMap::firstKey)
+                .min()
+                .orElse(1);
+        isCounted = greatest < MOST_COUNTED;
+        fromX = isCounted ? 0 : Math.floor(Math.log10(least));
+        toX = isCounted ? greatest : Math.max(fromX + 1, Math.ceil(Math.log10(greatest)));
+        fromY = Math.floor(Math.log10(extreme(true)));
+        toY = Math.max(fromY + 1, Math.ceil(Math.log10(extreme(false))));
+    }
+
+    private double extreme(boolean isLeast) {
+        double[] all = curves.values().stream()
+                .flatMap(curve -> curve.values().stream())
+                .mapToDouble(series -> Math.max(1e-3, isLeast ? series.min() : series.max()))
+                .sorted()
+                .toArray();
+        return all[isLeast ? 0 : all.length - 1];
+    }
+
+    /** Returns the chart as SVG for a page that provides the style sheet. */
+    String svg() {
+        return format(
+                        "<svg class=\"curve\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
+                        WIDTH, HEIGHT, Markup.escape(figure.title() + ", by " + figure.axis()))
+                + drawing()
+                + "</svg>";
+    }
+
+    /** Returns the chart's elements without the enclosing SVG element. */
+    String drawing() {
+        StringBuilder svg = new StringBuilder();
+        for (double step = fromY; step <= toY; step++) {
+            double y = y(Math.pow(10, step));
+            svg.append(format("<path class=\"grid\" d=\"M%d %.1fH%d\"/>", LEFT, y, RIGHT));
+            svg.append(format("<text x=\"%d\" y=\"%.1f\" text-anchor=\"end\">%s</text>", LEFT - 8, y + 4, mark(step)));
+        }
+        for (double step = Math.max(isCounted ? 1 : fromX, fromX); step <= toX; step++) {
+            double x = x(isCounted ? step : Math.pow(10, step));
+            svg.append(format("<path class=\"grid\" d=\"M%.1f %dV%d\"/>", x, TOP, BOTTOM));
+            svg.append(format(
+                    "<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\">%s</text>",
+                    x, BOTTOM + 18, isCounted ? format("%.0f", step) : mark(step)));
+        }
+        svg.append(format(
+                "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\">%s</text>",
+                (LEFT + RIGHT) / 2, HEIGHT - 8, Markup.escape(figure.axis())));
+        curves.forEach((contestant, curve) -> draw(svg, contestant, curve));
+        return svg.toString();
+    }
+
+    private void draw(StringBuilder svg, Implementation contestant, NavigableMap<Double, Series> curve) {
+        StringBuilder line = new StringBuilder();
+        StringBuilder dots = new StringBuilder();
+        curve.forEach((at, series) -> {
+            double x = x(at);
+            double y = y(series.median());
+            line.append(format("%s%.1f %.1f", line.isEmpty() ? "M" : "L", x, y));
+            dots.append(format(
+                    "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"4\"><title>%s, %,.0f %s: %s %s</title></circle>",
+                    contestant.key(),
+                    x,
+                    y,
+                    contestant.label(),
+                    at,
+                    Markup.escape(figure.axis()),
+                    Markup.number(series.median()),
+                    figure.unit()));
+        });
+        svg.append(format("<path class=\"line %s\" d=\"%s\"/>", contestant.key(), line))
+                .append(dots);
+    }
+
+    private static String mark(double decade) {
+        return decade < 0
+                ? format("%." + (int) -decade + "f", Math.pow(10, decade))
+                : format("%,.0f", Math.pow(10, decade));
+    }
+
+    private double x(double at) {
+        double place = isCounted ? at : Math.log10(at);
+        return LEFT + (RIGHT - LEFT) * (place - fromX) / (toX - fromX);
+    }
+
+    private double y(double value) {
+        double place = Math.log10(Math.max(1e-3, value));
+        return BOTTOM - (BOTTOM - TOP) * (place - fromY) / (toY - fromY);
+    }
+}

@@ -1,0 +1,106 @@
+package io.matriarch.bench.report.result;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.bench.run.Implementation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Stores results in a directory, one JSON file per run, so that an interrupted report can resume. */
+public final class ResultStore {
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
+    private final Path directory;
+
+    public ResultStore(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+    }
+
+    /** Returns whether a successful result with the same sizes is stored. */
+    public boolean has(String experiment, Implementation contestant, int run, boolean isQuick) throws IOException {
+        Path file = file(experiment, contestant, run);
+        return Files.exists(file)
+                && read(file).filter(o -> o.isSound() && o.isQuick() == isQuick).isPresent();
+    }
+
+    /** Stores a result atomically. */
+    public void keep(Outcome outcome) throws IOException {
+        ObjectNode root = JSON.createObjectNode();
+        root.put("experiment", outcome.experiment());
+        root.put("contestant", outcome.contestant().key());
+        root.put("run", outcome.run());
+        root.put("quick", outcome.isQuick());
+        root.put("started", outcome.started());
+        root.put("tookSeconds", outcome.tookSeconds());
+        root.put("loadAverage", outcome.loadAverage());
+        root.put("failure", outcome.failure());
+        ArrayNode values = root.putArray("values");
+        for (Value value : outcome.values()) {
+            ObjectNode node = values.addObject();
+            node.put("figure", value.figure().key());
+            node.put("at", value.at());
+            node.put("value", value.value());
+            node.put("cpuMicros", value.cpuMicros());
+        }
+        Path file = file(outcome.experiment(), outcome.contestant(), outcome.run());
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        Files.writeString(part, JSON.writeValueAsString(root) + System.lineSeparator());
+        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Returns all stored results in file name order. Files from other programs or versions are ignored. */
+    public List<Outcome> all() throws IOException {
+        List<Outcome> outcomes = new ArrayList<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file :
+                    files.filter(f -> f.toString().endsWith(".json")).sorted().toList()) {
+                read(file).ifPresent(outcomes::add);
+            }
+        }
+        return outcomes;
+    }
+
+    private Path file(String experiment, Implementation contestant, int run) {
+        return directory.resolve(experiment + "-" + contestant.key() + "-" + run + ".json");
+    }
+
+    private static Optional<Outcome> read(Path file) throws IOException {
+        JsonNode root = JSON.readTree(file.toFile());
+        Optional<Implementation> contestant = Arrays.stream(Implementation.values())
+                .filter(c -> c.key().equals(root.path("contestant").asText()))
+                .findFirst();
+        if (contestant.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Value> values = new ArrayList<>();
+        for (JsonNode node : root.path("values")) {
+            Arrays.stream(ReportMetric.values())
+                    .filter(f -> f.key().equals(node.path("figure").asText()))
+                    .forEach(f -> values.add(new Value(
+                            f,
+                            node.path("at").asDouble(),
+                            node.path("value").asDouble(),
+                            node.path("cpuMicros").asDouble())));
+        }
+        return Optional.of(new Outcome(
+                root.path("experiment").asText(),
+                contestant.get(),
+                root.path("run").asInt(),
+                root.path("quick").asBoolean(),
+                root.path("started").asText(),
+                root.path("tookSeconds").asDouble(),
+                root.path("loadAverage").asDouble(),
+                values,
+                root.path("failure").asText()));
+    }
+}

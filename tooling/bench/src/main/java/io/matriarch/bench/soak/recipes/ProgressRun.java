@@ -1,0 +1,158 @@
+package io.matriarch.bench.soak.recipes;
+
+import io.matriarch.harness.ensemble.ChildProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Runs trials until each case of a plan has a result. Only an inconclusive case is repeated, never a violation. */
+final class ProgressRun {
+    private record Case(Deployment deployment, String znode) {}
+
+    private final ProgressSettings settings;
+    private final int attempts;
+    private final int maxKinds;
+    private final Consumer<String> progress;
+    private int trials;
+
+    /**
+     * Creates a run.
+     *
+     * @param attempts the number of trials after which a case stays inconclusive
+     * @param maxKinds the number of kinds of znodes to delete for each deployment
+     */
+    ProgressRun(ProgressSettings settings, int attempts, int maxKinds, Consumer<String> progress) {
+        this.settings = settings;
+        this.attempts = attempts;
+        this.maxKinds = maxKinds;
+        this.progress = progress;
+    }
+
+    /** Returns a short plan: the long outage and one other fault, for every recipe with some of the instance counts. */
+    static Map<Fault, List<Deployment>> samplePlan(long seed) {
+        Random random = new Random(new Random(seed).nextLong());
+        List<Deployment> inOutage = new ArrayList<>();
+        List<Deployment> inOther = new ArrayList<>();
+        for (Recipe recipe : Recipe.values()) {
+            // A single instance has no peer whose work could hide that it is stuck.
+            inOutage.add(new Deployment(recipe, 1));
+            inOutage.add(new Deployment(recipe, 2));
+            inOther.add(new Deployment(recipe, List.of(1, 2, 5).get(random.nextInt(3))));
+        }
+        List<Fault> others =
+                List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
+        Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();
+        plan.put(Fault.OUTAGE_2, inOutage);
+        plan.put(others.get(random.nextInt(others.size())), inOther);
+        return plan;
+    }
+
+    ProgressReport run(Map<Fault, List<Deployment>> plan) throws IOException, InterruptedException {
+        List<CaseResult> results = new ArrayList<>();
+        Map<Fault, String> notApplicable = new LinkedHashMap<>();
+        try (StallMeter clock = StallMeter.start()) {
+            for (Map.Entry<Fault, List<Deployment>> entry : plan.entrySet()) {
+                Optional<String> obstacle = entry.getKey().obstacle(settings.flavor());
+                if (obstacle.isPresent()) {
+                    notApplicable.put(entry.getKey(), obstacle.get());
+                } else {
+                    results.addAll(new FaultRun(entry.getKey(), clock).run(entry.getValue()));
+                }
+            }
+        }
+        return new ProgressReport(settings, results, notApplicable);
+    }
+
+    /** The trials of one fault. Deletions take one trial for each kind of znode. */
+    private final class FaultRun {
+        private final Fault fault;
+        private final StallClock clock;
+        private final Map<Case, CaseResult> results = new LinkedHashMap<>();
+        private final Map<Case, Integer> tries = new HashMap<>();
+        private final Map<Deployment, Set<String>> kinds = new ConcurrentHashMap<>();
+
+        FaultRun(Fault fault, StallClock clock) {
+            this.fault = fault;
+            this.clock = clock;
+        }
+
+        Collection<CaseResult> run(List<Deployment> deployments) throws IOException, InterruptedException {
+            List<Deployment> open = deployments;
+            while (!open.isEmpty()) {
+                List<Deployment> next = new ArrayList<>();
+                for (CaseResult result : trial(open)) {
+                    Case key = new Case(result.deployment(), result.znode());
+                    tries.merge(key, 1, Integer::sum);
+                    if (fault == Fault.DELETE_ZNODE) {
+                        results.remove(new Case(key.deployment(), "")); // an attempt that ended before it chose a znode
+                    }
+                    results.put(key, result);
+                    if (isOpen(key)
+                            || (!key.znode().isEmpty()
+                                    && nextKind(key.deployment()).isPresent())) {
+                        next.add(key.deployment());
+                    }
+                }
+                open = next;
+            }
+            return results.values();
+        }
+
+        private boolean isOpen(Case key) {
+            CaseResult result = results.get(key);
+            return result == null
+                    || (result.outcome().verdict() == Outcome.Verdict.INCONCLUSIVE
+                            && tries.getOrDefault(key, 0) < attempts);
+        }
+
+        private Optional<String> choose(Deployment deployment, Set<String> live) {
+            String only = settings.znode();
+            List<String> shuffled = new ArrayList<>(live);
+            if (only != null) {
+                shuffled.retainAll(List.of(only.replace(ZnodeKinds.LAST, "")));
+                shuffled.replaceAll(kind -> only);
+            }
+            Collections.shuffle(shuffled, new Random(settings.seed()));
+            kinds.computeIfAbsent(deployment, key -> new LinkedHashSet<>()).addAll(shuffled);
+            return nextKind(deployment);
+        }
+
+        private Optional<String> nextKind(Deployment deployment) {
+            return kinds.getOrDefault(deployment, Set.of()).stream()
+                    .limit(maxKinds)
+                    .filter(kind -> isOpen(new Case(deployment, kind)))
+                    .findFirst();
+        }
+
+        private List<CaseResult> trial(List<Deployment> deployments) throws IOException, InterruptedException {
+            Path directory = Files.createTempDirectory(settings.directory(), ++trials + "-" + fault + "-");
+            StallClock.Reading start = clock.read();
+            List<CaseResult> found = new Trial(settings, fault, directory, clock).run(deployments, this::choose);
+            StallClock.Reading end = clock.read();
+            List<CaseResult> notPassed =
+                    found.stream().filter(result -> !result.outcome().isPass()).toList();
+            progress.accept("trial " + trials + ", " + fault + ": " + (found.size() - notPassed.size()) + " of "
+                    + found.size() + " passed in " + Outcome.seconds(end.wallSince(start)) + " s (starved for "
+                    + Outcome.seconds(end.stalledSince(start)) + " s)");
+            notPassed.forEach(result -> progress.accept("  " + result));
+            if (notPassed.isEmpty()) {
+                ChildProcesses.delete(directory.toFile());
+            }
+            return found;
+        }
+    }
+}

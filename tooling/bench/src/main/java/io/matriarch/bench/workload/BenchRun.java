@@ -1,0 +1,290 @@
+package io.matriarch.bench.workload;
+
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.FirstWrites;
+import io.matriarch.harness.load.Load;
+import io.matriarch.harness.load.LoadClient;
+import io.matriarch.harness.load.LoadResult;
+import io.matriarch.harness.load.Outage;
+import io.matriarch.harness.load.OutageProbe;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Runs the rounds of a benchmark. In each round, each implementation runs all workloads with new directories and processes. The order
+ * alternates, so that neither implementation always gets the warmer machine.
+ */
+public final class BenchRun {
+    private static final Duration START_BOUND = Duration.ofSeconds(60);
+    private static final Duration OUTAGE_BOUND = Duration.ofSeconds(60);
+    private static final int PROBES_PER_SERVER = 2;
+    static final int ZNODES_PER_CONNECTION = 64;
+    static final int FIRST_WARM_UP_FACTOR = 5;
+
+    private final BenchSettings settings;
+    private final Consumer<String> progress;
+    private final List<Measurement> measurements = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+
+    /**
+     * Creates a benchmark run.
+     * @param progress receives one line per step
+     */
+    public BenchRun(BenchSettings settings, Consumer<String> progress) {
+        this.settings = settings;
+        this.progress = progress;
+    }
+
+    /** Runs all rounds. A failed round is recorded in {@link #failures()}, and the remaining rounds continue. */
+    public List<Measurement> run() {
+        for (int round = 1; round <= settings.rounds(); round++) {
+            List<Flavor> order = new ArrayList<>(settings.flavors());
+            if (round % 2 == 0) {
+                Collections.reverse(order);
+            }
+            for (Flavor flavor : order) {
+                String name = "round " + round + "/" + settings.rounds() + ", " + flavor.label();
+                progress.accept(name);
+                Path directory = settings.directory()
+                        .resolve("round-" + round + "-" + flavor.name().toLowerCase(Locale.ROOT));
+                try {
+                    round(flavor, directory);
+                } catch (IOException | IllegalStateException e) {
+                    failures.add(name + ": " + e.getMessage());
+                    progress.accept("  failed: " + e.getMessage());
+                }
+                if (!settings.isDataKept()) {
+                    delete(directory);
+                }
+            }
+        }
+        return List.copyOf(measurements);
+    }
+
+    /** Returns the failed rounds with their errors. */
+    public List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    private void round(Flavor flavor, Path directory) throws IOException {
+        EnsembleOptions options = EnsembleOptions.of(directory, flavor, settings.servers())
+                .withHeapMegabytes(settings.heapMegabytes())
+                .withApacheLogLevel("WARN");
+        if (settings.workloads().stream().anyMatch(Workload::isSecure)) {
+            new TlsRun(this, settings).round(flavor, options);
+            return;
+        }
+        try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
+            coldStart(flavor, ensemble);
+            ensemble.awaitServing(START_BOUND);
+            if (Workload.FIRST_WRITES.stream().anyMatch(this::isWanted)) {
+                firstWrites(flavor, ensemble);
+            }
+            if ((isWanted(Workload.HAND_OVER) || isWanted(Workload.HAND_OVER_CALM))
+                    && flavor == Flavor.MATRIARCH
+                    && settings.servers() > 1) {
+                handOvers(flavor, ensemble);
+            }
+            boolean isKilling = isWanted(Workload.FAILOVER) || isWanted(Workload.FAILOVER_MOVED);
+            boolean isDisturbing = isKilling || isWanted(Workload.SILENCE);
+            List<Workload> loads = withoutCreates();
+            if (isDisturbing || !loads.isEmpty()) {
+                // Even with no workloads, this warms up the servers for the following measurements.
+                throughput(flavor, ensemble, loads);
+            }
+            if (isKilling) {
+                for (int i = 0; i < settings.kills(); i++) {
+                    if (i > 0) {
+                        // Warm up the server that was just restarted, because production servers have run for longer.
+                        throughput(flavor, ensemble, List.of());
+                    }
+                    failover(flavor, ensemble);
+                }
+            }
+            if (isWanted(Workload.SILENCE)) {
+                silence(flavor, ensemble);
+            }
+            // Runs last, because the large tree that it leaves would slow down the other workloads.
+            if (isWanted(Workload.CREATE_PIPELINED)) {
+                throughput(flavor, ensemble, List.of(Workload.CREATE_PIPELINED));
+            }
+        }
+    }
+
+    private void coldStart(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+        try (OutageProbe probe = new OutageProbe(null, addresses(ensemble.servers()), 1)) {
+            Outage outage = probe.measure(ensemble::startAll, START_BOUND);
+            add(Measurement.ofMillis(Workload.COLD_START, flavor, millis(outage.ofServing())));
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+        }
+    }
+
+    private void firstWrites(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+        List<Duration> medians = FirstWrites.measure(
+                ensemble.servers().get(0).clientAddress(),
+                Workload.FIRST_WRITES.size(),
+                Workload.FIRST_WRITES_EACH,
+                settings.payloadBytes());
+        for (int i = 0; i < medians.size(); i++) {
+            add(Measurement.ofMillis(Workload.FIRST_WRITES.get(i), flavor, millis(medians.get(i))));
+        }
+    }
+
+    private List<Workload> withoutCreates() {
+        return Stream.of(Workload.values())
+                .filter(w -> w != Workload.CREATE_PIPELINED)
+                .filter(w -> isWanted(w) && w.load(settings.window()).isPresent())
+                .toList();
+    }
+
+    private void throughput(Flavor flavor, EnsembleProcess ensemble, List<Workload> workloads) throws IOException {
+        try (LoadClient client = new LoadClient(
+                addresses(ensemble.servers()),
+                settings.connectionsPerServer(),
+                ZNODES_PER_CONNECTION,
+                settings.payloadBytes())) {
+            warmUp(client);
+            for (Workload workload : workloads) {
+                throughput(flavor, ensemble, client, workload);
+            }
+        }
+    }
+
+    void warmUp(LoadClient client) throws IOException {
+        Duration each = settings.warmUp().multipliedBy(FIRST_WARM_UP_FACTOR).dividedBy(2);
+        client.run(new Load(Load.Kind.WRITE, settings.window()), each, Duration.ZERO);
+        client.run(new Load(Load.Kind.READ, settings.window()), each, Duration.ZERO);
+    }
+
+    void throughput(Flavor flavor, EnsembleProcess ensemble, LoadClient client, Workload workload) throws IOException {
+        Load load = workload.load(settings.window()).orElseThrow();
+        Activity requests = () -> client.run(load, settings.warmUp(), settings.duration());
+        if (workload != Workload.TOP_OVERHEAD) {
+            measure(flavor, ensemble, workload, requests);
+        } else if (flavor == Flavor.MATRIARCH) {
+            measure(flavor, ensemble, workload, () -> ContinuousTop.during(addresses(ensemble.servers()), requests));
+        }
+    }
+
+    /** A client workload that returns its result. */
+    interface Activity {
+        LoadResult run() throws IOException;
+    }
+
+    void measure(Flavor flavor, EnsembleProcess ensemble, Workload workload, Activity activity) throws IOException {
+        long startNanos = System.nanoTime();
+        double cpuSecondsBefore = cpuSeconds(ensemble);
+        LoadResult result = activity.run();
+        double serverCpus = (cpuSeconds(ensemble) - cpuSecondsBefore) / ((System.nanoTime() - startNanos) / 1e9);
+        add(new Measurement(
+                workload,
+                flavor,
+                result.perSecond(),
+                result.latencyMillis(50),
+                result.latencyMillis(99),
+                result.clientCpus(),
+                serverCpus,
+                result.errors()));
+    }
+
+    private void failover(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+        ServerProcess leader = ensemble.leader();
+        List<ServerProcess> others =
+                ensemble.servers().stream().filter(server -> server != leader).toList();
+        try (OutageProbe probe = new OutageProbe(leader.clientAddress(), addresses(others), PROBES_PER_SERVER)) {
+            probe.connect(OUTAGE_BOUND);
+            Outage outage = probe.measure(leader::signalKill, OUTAGE_BOUND);
+            add(Measurement.ofMillis(Workload.FAILOVER, flavor, millis(outage.ofServing())));
+            add(Measurement.ofMillis(Workload.FAILOVER_MOVED, flavor, millis(outage.ofMoving())));
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+        }
+        leader.kill();
+        leader.start();
+        ensemble.awaitServing(START_BOUND);
+    }
+
+    /** Runs before the load tests, so that the first transfer of a round runs on cold code, like an operator's first transfer. */
+    private void handOvers(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+        try (LoadClient client =
+                new LoadClient(addresses(ensemble.servers()), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
+            client.run(new Load(Load.Kind.WRITE, 1), LeadershipTransferRun.FIRST_WARM_UP, Duration.ZERO);
+            for (int i = 0; i < settings.handOvers(); i++) {
+                LeadershipTransferRun handOver = new LeadershipTransferRun(ensemble, client);
+                add(Measurement.ofMillis(Workload.HAND_OVER, flavor, handOver.slowestWriteMillis()));
+                add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavor, handOver.slowestCalmWriteMillis()));
+            }
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+        }
+    }
+
+    /** Runs only once per round, because ZooKeeper needs syncLimit ticks to detect a silent leader. */
+    private void silence(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+        ServerProcess leader = ensemble.leader();
+        List<ServerProcess> others =
+                ensemble.servers().stream().filter(server -> server != leader).toList();
+        try (OutageProbe probe = new OutageProbe(null, addresses(others), PROBES_PER_SERVER)) {
+            probe.connect(OUTAGE_BOUND);
+            Outage outage = probe.measure(leader::pause, OUTAGE_BOUND);
+            add(Measurement.ofMillis(Workload.SILENCE, flavor, millis(outage.ofServing())));
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+        } finally {
+            leader.kill();
+        }
+        leader.start();
+        ensemble.awaitServing(START_BOUND);
+    }
+
+    private void add(Measurement measurement) {
+        if (isWanted(measurement.workload())) {
+            measurements.add(measurement);
+            progress.accept("  " + Report.line(measurement));
+        }
+    }
+
+    private boolean isWanted(Workload workload) {
+        return settings.workloads().contains(workload);
+    }
+
+    private static List<InetSocketAddress> addresses(List<ServerProcess> servers) {
+        return servers.stream().map(ServerProcess::clientAddress).toList();
+    }
+
+    private static double cpuSeconds(EnsembleProcess ensemble) {
+        return ensemble.running().stream()
+                        .mapToLong(server -> server.cpuTime().toNanos())
+                        .sum()
+                / 1e9;
+    }
+
+    private static double millis(Duration duration) {
+        return duration.toNanos() / 1e6;
+    }
+
+    private static void delete(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + directory, e);
+        }
+    }
+}

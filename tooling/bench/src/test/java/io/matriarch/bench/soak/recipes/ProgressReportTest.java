@@ -1,0 +1,54 @@
+package io.matriarch.bench.soak.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.harness.ensemble.Flavor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProgressReportTest {
+    private static final ProgressSettings SETTINGS =
+            new ProgressSettings(7, Flavor.APACHE, Duration.ofSeconds(6), null, Path.of("unused"));
+
+    @ParameterizedTest
+    @CsvSource({"WORKS, 0, 2.5", "REPORTS, 0, reports", "INCONCLUSIVE, 3, ?", "VIOLATION, 1, FAILED"})
+    void worstCase_decidesTheCellAndTheExitCode(Outcome.Verdict verdict, int exitCode, String cell) {
+        ProgressReport report = new ProgressReport(
+                SETTINGS, List.of(result(1, Outcome.Verdict.WORKS, 1000), result(2, verdict, 2500)), Map.of());
+        assertThat(report.exitCode()).isEqualTo(exitCode);
+        assertThat(report.text()).containsPattern("\njob +" + Pattern.quote(cell) + "\n");
+    }
+
+    @Test
+    void violation_namesTheCommandThatRepeatsIt() {
+        ProgressReport report =
+                new ProgressReport(SETTINGS, List.of(result(5, Outcome.Verdict.VIOLATION, 0)), Map.of());
+        assertThat(report.text())
+                .contains(
+                        "--seed 7",
+                        "--flavor apache",
+                        "--faults delete-znode --recipes job --instances 5 --znode 'runs'");
+    }
+
+    @Test
+    void faultThatZooKeeperDoesNotHave_isNamedAndIsNoPass() throws Exception {
+        ProgressReport report = new ProgressRun(SETTINGS, 1, 1, line -> {})
+                .run(Map.of(Fault.RESTORE, List.of(new Deployment(Recipe.JOB, 1))));
+        assertThat(report.text()).contains("not applicable: restore");
+        assertThat(report.exitCode()).isEqualTo(3);
+    }
+
+    private static CaseResult result(int instances, Outcome.Verdict verdict, long millis) {
+        return new CaseResult(
+                Fault.DELETE_ZNODE,
+                new Deployment(Recipe.JOB, instances),
+                "runs",
+                new Outcome(verdict, Duration.ofMillis(millis), ""));
+    }
+}

@@ -1,0 +1,29 @@
+package io.matriarch.bench.soak.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A seeded sample of {@code bin/matriarch soak recipes}, on real servers. {@code -Dmatriarch.seed=N} chooses another. */
+@Timeout(600)
+class ProgressSampleTest {
+    @Test
+    void everyRecipe_worksAgainAfterALongOutageAndAnotherFault(@TempDir Path directory) throws Exception {
+        Installation.prepare(System.out::println);
+        long seed = Long.getLong("matriarch.seed", 1);
+        ProgressSettings settings =
+                new ProgressSettings(seed, Flavor.MATRIARCH, Duration.ofSeconds(6), null, directory);
+
+        ProgressReport report = new ProgressRun(settings, 1, 1, System.out::println).run(ProgressRun.samplePlan(seed));
+
+        assertThat(report.with(Outcome.Verdict.VIOLATION)).as(report.text()).isEmpty();
+        assumeTrue(report.exitCode() == 0, report::text); // inconclusive: skipped, neither passed nor failed
+    }
+}
