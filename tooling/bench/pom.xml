@@ -20,8 +20,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
+    <!-- Only for the package cli.option. Servers are started with bin/matriarch, so their classes stay off this class path. -->
     <dependency>
-      <!-- Only for the package cli.option. Servers are started with bin/matriarch, so their classes stay off this class path. -->
       <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

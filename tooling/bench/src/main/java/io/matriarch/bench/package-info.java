@@ -1,6 +1,6 @@
 /**
- * {@code matriarch bench}: benchmarks Matriarch and Apache ZooKeeper in one run, on one machine, with the same configuration
- * (docs/performance.md). Start reading at {@link io.matriarch.bench.workload.BenchRun}.
+ * The entry point of {@code matriarch bench} (docs/performance.md). Each benchmark has its own package. They share {@code run} for
+ * rounds, {@code summary} for statistics and tables, and {@code etcd}, and never use each other.
  */
 @NullMarked
 package io.matriarch.bench;

@@ -1,8 +1,4 @@
-/**
- * {@code matriarch bench batch}: Keeper's batch operations, compared with the standard requests that do the same.
- *
- * <p>May use: {@code harness}, {@code wire}, picocli.
- */
+/** {@code matriarch bench batch}: Keeper's batch operations, compared with the standard requests that do the same. */
 @NullMarked
 package io.matriarch.bench.batch;
 

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of failover in client elections, comparing Matriarch's candidate library with Curator's LeaderLatch on the same server. Start
- * reading at {@code CandidatesCommand}. May use: the candidate library, Curator, and {@code bench.ensemble}.
+ * {@code matriarch bench candidates} and {@code kills}: failover in client elections, with Matriarch's candidate library and with other
+ * libraries.
  */
 @NullMarked
 package io.matriarch.bench.candidates;

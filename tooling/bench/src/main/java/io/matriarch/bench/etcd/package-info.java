@@ -1,6 +1,5 @@
 /**
- * Runs etcd servers and provides a small gRPC client on raw sockets. As in {@code bench.load}, no client library affects the results.
- * <p>Uses {@code bench.ensemble} for processes and ports, and {@code bench.load} for results.
+ * Runs etcd servers and provides a small gRPC client on raw sockets. As in {@code harness.load}, no client library affects the results.
  */
 @NullMarked
 package io.matriarch.bench.etcd;

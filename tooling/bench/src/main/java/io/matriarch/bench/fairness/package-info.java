@@ -1,4 +1,4 @@
-/** Measures how much one client's large operations delay another client. Depends on {@code harness} and {@code wire}. */
+/** {@code matriarch bench fairness}: measures how much one client's large operations delay another client. */
 @NullMarked
 package io.matriarch.bench.fairness;
 

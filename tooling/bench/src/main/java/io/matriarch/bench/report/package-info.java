@@ -1,7 +1,4 @@
-/**
- * {@code matriarch bench --report DIR}: runs experiments, stores their results as JSON and renders them as an HTML page.
- * <p>Start reading at {@code ReportRun}. Uses {@code bench.ensemble} and {@code bench.load}.
- */
+/** {@code matriarch bench --report DIR}: the experiments of the report. Start reading at {@code ReportRun}. */
 @NullMarked
 package io.matriarch.bench.report;
 
