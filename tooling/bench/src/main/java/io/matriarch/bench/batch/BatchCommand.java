@@ -1,5 +1,7 @@
 package io.matriarch.bench.batch;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -42,7 +44,13 @@ public final class BatchCommand implements Callable<Integer> {
     private static final Bytes DATA = Bytes.wrap(new byte[100]);
     private static final String LIST = "/list";
     private static final String TREE = "/tree";
-    private static final String LINE = "%-7s  %-16s  %-34s  %8s  %8s  %8s%n";
+    private static final Table TABLE = new Table()
+            .left("task", 7)
+            .left("server", 16)
+            .left("method", 34)
+            .right("median", 8)
+            .right("min", 8)
+            .right("max", 8);
 
     @Spec
     private CommandSpec spec;
@@ -56,10 +64,10 @@ public final class BatchCommand implements Callable<Integer> {
     @Option(names = "--warm-up", paramLabel = "N", description = "Rounds before the measurement (default 15).")
     private int warmUpRounds = 15;
 
-    /** The times of one method on one implementation, in ascending order. */
+    /** The times of one method on one implementation. */
     record Result(Flavor flavor, BatchMethod method, List<Double> millis) {
         double median() {
-            return (millis.get((millis.size() - 1) / 2) + millis.get(millis.size() / 2)) / 2;
+            return Statistics.of(millis).median();
         }
     }
 
@@ -119,10 +127,7 @@ public final class BatchCommand implements Callable<Integer> {
             }
         }
         return times.entrySet().stream()
-                .map(entry -> new Result(
-                        flavor,
-                        entry.getKey(),
-                        entry.getValue().stream().sorted().toList()))
+                .map(entry -> new Result(flavor, entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -166,7 +171,7 @@ public final class BatchCommand implements Callable<Integer> {
 
     /** Prints all results, and compares each Keeper operation with ZooKeeper's fastest method for the same task. */
     static void print(List<Result> results, PrintWriter out) {
-        out.printf(LINE, "task", "server", "method", "median", "min", "max");
+        out.println(TABLE.header());
         List<String> ratios = new ArrayList<>();
         for (Result keeper :
                 results.stream().filter(each -> each.method().needsKeeper()).toList()) {
@@ -175,28 +180,24 @@ public final class BatchCommand implements Callable<Integer> {
                     .filter(each -> each.method().deletes() == keeper.method().deletes())
                     .toList();
             for (Result each : rivals) {
-                out.printf(
-                        LINE,
+                Statistics millis = Statistics.of(each.millis());
+                out.println(TABLE.row(
                         task,
                         each.flavor().label(),
                         each.method().label,
-                        format(each.median()),
-                        format(each.millis().get(0)),
-                        format(each.millis().get(each.millis().size() - 1)));
+                        Table.decimal(millis.median(), 1),
+                        Table.decimal(millis.min(), 1),
+                        Table.decimal(millis.max(), 1)));
             }
             Result best = rivals.stream()
                     .filter(each -> each.flavor() == Flavor.APACHE)
                     .min(Comparator.comparingDouble(Result::median))
                     .orElseThrow();
-            ratios.add(keeper.method().label + " is " + format(best.median() / keeper.median())
+            ratios.add(keeper.method().label + " is " + Table.decimal(best.median() / keeper.median(), 1)
                     + " times as fast as ZooKeeper's best method (" + best.method().label + ").");
         }
         out.println();
         ratios.forEach(out::println);
-    }
-
-    private static String format(double number) {
-        return String.format(Locale.ROOT, "%.1f", number);
     }
 
     private void require(boolean condition, String option, int value, String expected) {

@@ -1,5 +1,7 @@
 package io.matriarch.bench.candidates;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
@@ -32,7 +34,12 @@ import picocli.CommandLine.Spec;
         description = "Compares client elections with Matriarch's candidate library and Curator's LeaderLatch.")
 public final class CandidatesCommand implements Callable<Integer> {
     private static final int WARM_UPS = 20;
-    private static final String LINE = "%-16s  %-11s  %16s  %16s  %20s%n";
+    private static final Table TABLE = new Table()
+            .left("server", 16)
+            .left("candidates", 11)
+            .right("after resigning", 16)
+            .right("fsync latency", 16)
+            .right("crash, after timeout", 20);
 
     @Spec
     private CommandSpec spec;
@@ -85,8 +92,7 @@ public final class CandidatesCommand implements Callable<Integer> {
                 timeoutMillis,
                 runs,
                 WARM_UPS);
-        out.printf(
-                Locale.ROOT, LINE, "server", "candidates", "after resigning", "fsync latency", "crash, after timeout");
+        out.println(TABLE.header());
         for (Flavor flavor : Flavor.values()) {
             measure(flavor, out);
         }
@@ -121,14 +127,8 @@ public final class CandidatesCommand implements Callable<Integer> {
                     }
                 }
             }
-            samples.forEach((library, of) -> out.printf(
-                    Locale.ROOT,
-                    LINE,
-                    flavor.label(),
-                    library.label(),
-                    figure(of.resigned),
-                    figure(of.forced),
-                    figure(of.crashed)));
+            samples.forEach((library, of) -> out.println(TABLE.row(
+                    flavor.label(), library.label(), figure(of.resigned), figure(of.forced), figure(of.crashed))));
             out.flush();
         }
     }
@@ -141,7 +141,7 @@ public final class CandidatesCommand implements Callable<Integer> {
     }
 
     private static String figure(List<Double> millis) {
-        List<Double> sorted = millis.stream().sorted().toList();
-        return String.format(Locale.ROOT, "%.1f (%.1f)", sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));
+        Statistics statistics = Statistics.of(millis);
+        return String.format(Locale.ROOT, "%.1f (%.1f)", statistics.median(), statistics.max());
     }
 }

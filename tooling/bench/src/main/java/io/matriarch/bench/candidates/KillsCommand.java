@@ -1,6 +1,8 @@
 package io.matriarch.bench.candidates;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
@@ -16,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,12 @@ public final class KillsCommand implements Callable<Integer> {
             + "    print('leads', flush=True); time.sleep(3600)\n"
             + "client.Election(sys.argv[2]).run(lead)\n";
 
-    private static final String LINE = "%-28s  %-16s  %6s  %10s  %10s%n";
+    private static final Table TABLE = new Table()
+            .left("candidates", 28)
+            .left("servers", 16)
+            .right("kills", 6)
+            .right("median ms", 10)
+            .right("max ms", 10);
 
     @Spec
     private CommandSpec spec;
@@ -95,7 +101,7 @@ public final class KillsCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
-        out.printf(Locale.ROOT, LINE, "candidates", "servers", "kills", "median ms", "max ms");
+        out.println(TABLE.header());
         for (Flavor flavor : Flavor.values()) {
             try (EnsembleProcess servers = start(flavor)) {
                 new CycleLoad(
@@ -159,14 +165,15 @@ public final class KillsCommand implements Callable<Integer> {
 
     private void tell(PrintWriter out, String servers, ProcessFailoverBenchmark succession, int times)
             throws IOException, InterruptedException {
-        List<Double> millis = succession.kill(times).stream().sorted().toList();
-        double half = millis.get(millis.size() / 2);
-        double last = millis.get(millis.size() - 1);
-        drawn.add(new KillsChart.Row(succession.label(), servers, times, half, last));
-        String median = String.format(Locale.ROOT, "%.1f", half);
-        String worst = String.format(Locale.ROOT, "%.1f", last);
+        Statistics millis = Statistics.of(succession.kill(times));
+        drawn.add(new KillsChart.Row(succession.label(), servers, times, millis.median(), millis.max()));
         synchronized (out) {
-            out.printf(Locale.ROOT, LINE, succession.label(), servers, times, median, worst);
+            out.println(TABLE.row(
+                    succession.label(),
+                    servers,
+                    times,
+                    Table.decimal(millis.median(), 1),
+                    Table.decimal(millis.max(), 1)));
             out.flush();
         }
     }

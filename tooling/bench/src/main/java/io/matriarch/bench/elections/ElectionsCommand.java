@@ -1,5 +1,7 @@
 package io.matriarch.bench.elections;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.Flavor;
@@ -34,7 +36,12 @@ import picocli.CommandLine.Spec;
 public final class ElectionsCommand implements Callable<Integer> {
     private static final int MIN_SERVERS = 3;
     private static final int MAX_SERVERS = 9;
-    private static final String LINE = "%-16s  %7s  %14s  %17s  %s%n";
+    private static final Table TABLE = new Table()
+            .left("server", 16)
+            .right("servers", 7)
+            .right("starts", 14)
+            .right("failovers", 17)
+            .left("failover ms, median (range)", 0);
 
     @Spec
     private CommandSpec spec;
@@ -64,12 +71,12 @@ public final class ElectionsCommand implements Callable<Integer> {
         out.printf(
                 Locale.ROOT,
                 "Elections with one declared leader, and in parentheses the most leaders in one election%n%n");
-        out.printf(Locale.ROOT, LINE, "server", "servers", "starts", "failovers", "failover ms, median (range)");
+        out.println(TABLE.header());
         out.flush();
         boolean isMet = true;
         for (int size : sizes) {
             Map<Flavor, List<ElectionRun>> runs = measure(size);
-            runs.forEach((each, some) -> out.print(row(each, size, some)));
+            runs.forEach((each, some) -> out.println(row(each, size, some)));
             out.flush();
             isMet &= meetsGoal(runs.getOrDefault(Flavor.MATRIARCH, List.of()));
         }
@@ -111,21 +118,13 @@ public final class ElectionsCommand implements Callable<Integer> {
     }
 
     static String row(Flavor of, int size, List<ElectionRun> runs) {
-        double[] millis =
-                runs.stream().mapToDouble(ElectionRun::failoverMillis).sorted().toArray();
-        return String.format(
-                Locale.ROOT,
-                LINE,
+        Statistics millis = Statistics.of(runs, ElectionRun::failoverMillis);
+        return TABLE.row(
                 of.label(),
                 size,
                 counts(runs, ElectionRun::startLeaders),
                 counts(runs, ElectionRun::failoverLeaders),
-                String.format(
-                        Locale.ROOT,
-                        "%.0f (%.0f-%.0f)",
-                        millis[millis.length / 2],
-                        millis[0],
-                        millis[millis.length - 1]));
+                String.format(Locale.ROOT, "%.0f (%.0f-%.0f)", millis.median(), millis.min(), millis.max()));
     }
 
     private static String counts(List<ElectionRun> runs, ToLongFunction<ElectionRun> leaders) {

@@ -1,5 +1,7 @@
 package io.matriarch.bench.fairness;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -33,7 +35,12 @@ import picocli.CommandLine.Spec;
             "Exits with 0 if every workload completed, otherwise with 1."
         })
 public final class FairnessCommand implements Callable<Integer> {
-    private static final String LINE = "%-18s  %-16s  %9s  %9s  %12s%n";
+    private static final Table TABLE = new Table()
+            .left("workload", 18)
+            .left("server", 16)
+            .right("quiet p99", 9)
+            .right("quiet max", 9)
+            .right("heavy client", 12);
     private static final int QUICK_DIVISOR = 100;
 
     @Spec
@@ -152,20 +159,17 @@ public final class FairnessCommand implements Callable<Integer> {
     private void print(Map<HeavyWorkload, Map<Flavor, List<FairnessRun.Result>>> results) {
         PrintWriter out = spec.commandLine().getOut();
         out.printf(Locale.ROOT, "%nOne server; medians of the rounds, in ms%n%n");
-        out.printf(Locale.ROOT, LINE, "workload", "server", "quiet p99", "quiet max", "heavy client");
-        results.forEach((workload, byFlavor) -> byFlavor.forEach((of, all) -> out.printf(
-                Locale.ROOT,
-                LINE,
+        out.println(TABLE.header());
+        results.forEach((workload, byFlavor) -> byFlavor.forEach((of, all) -> out.println(TABLE.row(
                 workload.label(),
                 of.label(),
-                median(all, FairnessRun.Result::p99),
-                median(all, FairnessRun.Result::max),
-                median(all, FairnessRun.Result::heavy))));
+                medianCell(all, FairnessRun.Result::p99),
+                medianCell(all, FairnessRun.Result::max),
+                medianCell(all, FairnessRun.Result::heavy)))));
         out.flush();
     }
 
-    private static String median(List<FairnessRun.Result> all, ToDoubleFunction<FairnessRun.Result> field) {
-        return String.format(
-                Locale.ROOT, "%.1f", all.stream().mapToDouble(field).sorted().toArray()[all.size() / 2]);
+    private static String medianCell(List<FairnessRun.Result> all, ToDoubleFunction<FairnessRun.Result> field) {
+        return Table.decimal(Statistics.of(all, field).median(), 1);
     }
 }

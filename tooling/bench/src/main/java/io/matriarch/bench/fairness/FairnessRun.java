@@ -1,5 +1,6 @@
 package io.matriarch.bench.fairness;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -56,7 +57,7 @@ final class FairnessRun implements AutoCloseable {
             heavy.run();
             double heavyMillis = (System.nanoTime() - startNanos) / 1e6;
             LockSupport.parkNanos(MARGIN.toNanos());
-            QuietClient.Latencies latencies = quiet.stop();
+            Statistics latencies = quiet.stop();
             return new Result(latencies.p99(), latencies.max(), heavyMillis);
         } finally {
             close();

@@ -1,5 +1,6 @@
 package io.matriarch.bench.fairness;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.LongStream;
+import java.util.stream.DoubleStream;
 
 /** Reads a small znode, with a pause of one millisecond after each response, and records the latencies. */
 final class QuietClient implements AutoCloseable {
@@ -18,11 +19,8 @@ final class QuietClient implements AutoCloseable {
     private static final Request READ = new Request.GetData(PATH, false);
 
     private final BenchSession session;
-    private final CompletableFuture<long[]> sortedNanos;
+    private final CompletableFuture<Statistics> latencies;
     private volatile boolean isStopped;
-
-    /** The latencies of one measurement, in milliseconds. */
-    record Latencies(double p99, double max) {}
 
     /** Warms up, and then starts reading on a thread of its own. */
     QuietClient(InetSocketAddress server) throws IOException {
@@ -30,29 +28,29 @@ final class QuietClient implements AutoCloseable {
         for (int i = 0; i < WARM_UP_READS; i++) {
             session.call(READ);
         }
-        sortedNanos = CompletableFuture.supplyAsync(this::read, task -> new Thread(task, "quiet-client").start());
+        latencies = CompletableFuture.supplyAsync(this::read, task -> new Thread(task, "quiet-client").start());
     }
 
-    private long[] read() {
-        LongStream.Builder nanos = LongStream.builder();
+    private Statistics read() {
+        DoubleStream.Builder millis = DoubleStream.builder();
         try {
             do {
                 long startNanos = System.nanoTime();
                 session.call(READ);
-                nanos.add(System.nanoTime() - startNanos);
+                millis.add((System.nanoTime() - startNanos) / 1e6);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             } while (!isStopped);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return nanos.build().sorted().toArray();
+        return Statistics.of(millis.build().toArray());
     }
 
-    Latencies stop() throws IOException {
+    /** Stops reading and returns the latencies in milliseconds. */
+    Statistics stop() throws IOException {
         isStopped = true;
         try {
-            long[] all = sortedNanos.join();
-            return new Latencies(all[all.length * 99 / 100] / 1e6, all[all.length - 1] / 1e6);
+            return latencies.join();
         } catch (CompletionException e) {
             throw new IOException("the quiet client failed: " + e.getCause(), e);
         }

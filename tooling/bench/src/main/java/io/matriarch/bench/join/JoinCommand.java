@@ -1,5 +1,6 @@
 package io.matriarch.bench.join;
 
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.Flavor;
@@ -35,7 +36,14 @@ public final class JoinCommand implements Callable<Integer> {
     /** ZooKeeper needs about 520 bytes per znode. */
     private static final int HEAP_BYTES_PER_ZNODE = 600;
 
-    private static final String LINE = "%-16s  %8s  %10s  %10s  %10s  %12s  %12s%n";
+    private static final Table TABLE = new Table()
+            .left("server", 16)
+            .right("join", 8)
+            .right("max before", 10)
+            .right("p99 during", 10)
+            .right("max during", 10)
+            .right("leader's CPU", 12)
+            .right("joiner's CPU", 12);
 
     @Spec
     private CommandSpec spec;
@@ -86,7 +94,7 @@ public final class JoinCommand implements Callable<Integer> {
                 GeneratedSnapshot.DATA_BYTES,
                 writesPerSecond,
                 heapMegabytes());
-        out.printf(LINE, "server", "join", "max before", "p99 during", "max during", "leader's CPU", "joiner's CPU");
+        out.println(TABLE.header());
         int failures = 0;
         for (int round = 1; round <= rounds; round++) {
             for (Flavor each : flavors) {
@@ -120,19 +128,18 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     private static void print(Flavor of, JoinRun run, PrintWriter out) {
-        out.printf(
-                LINE,
+        out.println(TABLE.row(
                 of.label(),
                 run.join().toMillis(),
                 millis(run.before().getMaxValue()),
                 millis(run.during().getValueAtPercentile(99)),
                 millis(run.during().getMaxValue()),
                 run.leaderCpu().toMillis(),
-                run.joinerCpu().toMillis());
+                run.joinerCpu().toMillis()));
     }
 
     private static String millis(long micros) {
-        return String.format(Locale.ROOT, "%.1f", micros / 1e3);
+        return Table.decimal(micros / 1e3, 1);
     }
 
     /** Checks the options and returns the implementations to measure. */

@@ -1,5 +1,7 @@
 package io.matriarch.bench.reconnect;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -11,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -32,7 +33,15 @@ import picocli.CommandLine.Spec;
         description = "Measures how long clients take to reconnect after a restart of all servers.")
 public final class ReconnectCommand implements Callable<Integer> {
     private static final Duration BOUND = Duration.ofMinutes(2);
-    private static final String LINE = "%-16s  %7s  %12s  %8s  %13s  %11s  %14s  %13s%n";
+    private static final Table TABLE = new Table()
+            .left("server", 16)
+            .right("clients", 7)
+            .right("all resumed", 12)
+            .right("/client", 8)
+            .right("p50 resumed", 13)
+            .right("p50 new", 11)
+            .right("CPU/client", 14)
+            .right("lost sessions", 13);
 
     @Spec
     private CommandSpec spec;
@@ -82,17 +91,7 @@ public final class ReconnectCommand implements Callable<Integer> {
                 "%d servers, killed and restarted; medians of %d rounds, in ms from the first connection attempt%n%n",
                 servers,
                 rounds);
-        out.printf(
-                Locale.ROOT,
-                LINE,
-                "server",
-                "clients",
-                "all resumed",
-                "/client",
-                "p50 resumed",
-                "p50 new",
-                "CPU/client",
-                "lost sessions");
+        out.println(TABLE.header());
         int lost = 0;
         for (int size : clientCounts) {
             for (Flavor each : Flavor.values()) {
@@ -128,25 +127,25 @@ public final class ReconnectCommand implements Callable<Integer> {
                 cpuMillis.add((cpuMillis(ensemble) - before) / size);
             }
         }
-        double all = median(returns, Comparator.comparing(ReconnectLoad.Result::allMillis))
-                .allMillis();
+        double all = Statistics.of(
+                        returns, each -> Statistics.of(each.resumedMillis()).max())
+                .median();
+        double resumed = Statistics.of(
+                        returns, each -> Statistics.of(each.resumedMillis()).median())
+                .median();
+        double opened = Statistics.of(
+                        returns, each -> Statistics.of(each.openedMillis()).median())
+                .median();
         int lost = returns.stream().mapToInt(ReconnectLoad.Result::lostSessions).sum();
-        out.printf(
-                Locale.ROOT,
-                LINE,
+        out.println(TABLE.row(
                 of.label(),
                 size,
-                figure(all),
-                String.format(Locale.ROOT, "%.3f", all / size),
-                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::medianMillis))
-                        .medianMillis()),
-                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::newMedianMillis))
-                        .newMedianMillis()),
-                String.format(
-                        Locale.ROOT,
-                        "%.3f",
-                        cpuMillis.stream().sorted().toList().get(cpuMillis.size() / 2)),
-                lost);
+                Table.decimal(all, 0),
+                Table.decimal(all / size, 3),
+                Table.decimal(resumed, 0),
+                Table.decimal(opened, 0),
+                Table.decimal(Statistics.of(cpuMillis).median(), 3),
+                lost));
         out.flush();
         return lost;
     }
@@ -156,14 +155,5 @@ public final class ReconnectCommand implements Callable<Integer> {
         return ensemble.servers().stream()
                 .mapToDouble(server -> server.cpuTime().toNanos() / 1e6)
                 .sum();
-    }
-
-    private static ReconnectLoad.Result median(
-            List<ReconnectLoad.Result> returns, Comparator<ReconnectLoad.Result> order) {
-        return returns.stream().sorted(order).toList().get(returns.size() / 2);
-    }
-
-    private static String figure(double millis) {
-        return String.format(Locale.ROOT, "%.0f", millis);
     }
 }

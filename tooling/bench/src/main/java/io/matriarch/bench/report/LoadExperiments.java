@@ -2,6 +2,7 @@ package io.matriarch.bench.report;
 
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.run.Implementation;
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.CycleLoad;
@@ -50,10 +51,10 @@ final class LoadExperiments {
                 site.add(ReportMetric.COLD_START, millis(outage.ofServing()));
             }
             ensemble.awaitServing(ExperimentContext.BOUND);
-            List<Duration> medians = FirstWrites.measure(
+            List<double[]> batches = FirstWrites.measure(
                     ensemble.server(1).clientAddress(), FIRST_WRITES.size(), FIRST_WRITES_EACH, PAYLOAD_BYTES);
-            for (int i = 0; i < medians.size(); i++) {
-                site.add(FIRST_WRITES.get(i), millis(medians.get(i)));
+            for (int i = 0; i < batches.size(); i++) {
+                site.add(FIRST_WRITES.get(i), Statistics.of(batches.get(i)).median());
             }
         }
     }

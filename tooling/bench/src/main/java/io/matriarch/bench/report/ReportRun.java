@@ -7,6 +7,7 @@ import io.matriarch.bench.report.result.Outcome;
 import io.matriarch.bench.report.result.ResultStore;
 import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.Flavor;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the experiments that a report still lacks, and rewrites the HTML page after each one. */
 public final class ReportRun {
+    private static final Table PROGRESS =
+            new Table().right("value", 16).left("", 2).left("metric", 0);
+
     private final Settings settings;
     private final ResultStore store;
     private final Consumer<String> progress;
@@ -137,13 +141,11 @@ public final class ReportRun {
             delete(data.toFile());
         }
         for (Value value : site.values()) {
-            progress.accept(String.format(
-                    Locale.ROOT,
-                    "  %,14.2f %-3s %s%s",
-                    value.value(),
+            String at = value.at() == 0 ? "" : String.format(Locale.ROOT, " (%,.0f)", value.at());
+            progress.accept(PROGRESS.row(
+                    String.format(Locale.ROOT, "%,.2f", value.value()),
                     value.figure().unit(),
-                    value.figure().title(),
-                    value.at() == 0 ? "" : String.format(Locale.ROOT, " (%,.0f)", value.at())));
+                    value.figure().title() + at));
         }
         store.keep(new Outcome(
                 experiment.name(),

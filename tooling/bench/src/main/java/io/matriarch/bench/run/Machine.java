@@ -1,11 +1,11 @@
 package io.matriarch.bench.run;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.FsyncProbe;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -50,7 +50,6 @@ public record Machine(
                 micros[i] = file.appendNanos() / 1e3;
             }
         }
-        Arrays.sort(micros);
-        return micros[FORCES / 2];
+        return Statistics.of(micros).median();
     }
 }

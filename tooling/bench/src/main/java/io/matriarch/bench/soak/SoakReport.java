@@ -1,7 +1,8 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,7 @@ public record SoakReport(
 
     private static final int MORE_FILES = 30;
     private static final long MORE_HEAP_BYTES = 16L << 20;
+    private static final Table TABLE = new Table().left("topic", 14).left("result", 0);
 
     /** A measurement at the start and at the end of the test. */
     record Growth<T>(T before, T after) {}
@@ -122,8 +124,8 @@ public record SoakReport(
                 "%s: %d times, median %.0f ms, longest %.0f ms",
                 reason,
                 millis.size(),
-                median(millis),
-                last(millis)));
+                Statistics.of(millis).median(),
+                Statistics.of(millis).max()));
         StringBuilder kinds = new StringBuilder();
         faults.counts().forEach((kind, count) -> kinds.append(kinds.isEmpty() ? "" : ", ")
                 .append(count)
@@ -147,9 +149,7 @@ public record SoakReport(
     }
 
     private static void line(StringBuilder text, String key, String form, Object... values) {
-        text.append(String.format(Locale.ROOT, "%-15s ", key))
-                .append(String.format(Locale.ROOT, form, values))
-                .append('\n');
+        text.append(TABLE.row(key, String.format(Locale.ROOT, form, values))).append('\n');
     }
 
     private String longest() {
@@ -168,7 +168,7 @@ public record SoakReport(
     }
 
     /**
-     * Returns the sorted milliseconds without a leader, grouped by why the previous leadership ended. Excludes periods in which another
+     * Returns the milliseconds without a leader, grouped by why the previous leadership ended. Excludes periods in which another
      * fault started or ended.
      */
     private Map<String, List<Double>> gaps() {
@@ -179,15 +179,6 @@ public record SoakReport(
                 gaps.computeIfAbsent(reason, r -> new ArrayList<>()).add(each.nanos() / 1e6);
             }
         }
-        gaps.values().forEach(Collections::sort);
         return gaps;
-    }
-
-    private static double median(List<Double> ascending) {
-        return ascending.get(ascending.size() / 2);
-    }
-
-    private static double last(List<Double> ascending) {
-        return ascending.get(ascending.size() - 1);
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.FsyncProbe;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,8 +52,8 @@ final class CalibrationProbe {
     }
 
     private static void measure(InetSocketAddress peer, Path directory) throws IOException {
-        double[] connects = sample(CONNECTS, () -> connect(peer).close());
-        double[] trips;
+        Statistics connects = sample(CONNECTS, () -> connect(peer).close());
+        Statistics trips;
         try (Socket socket = connect(peer)) {
             trips = sample(SAMPLES, () -> {
                 socket.getOutputStream().write(PING);
@@ -65,12 +66,12 @@ final class CalibrationProbe {
         try (Socket socket = connect(peer)) {
             megabytesPerSecond = stream(socket);
         }
-        double[] fsyncs;
+        Statistics fsyncs;
         try (FsyncProbe file = FsyncProbe.in(directory)) {
             fsyncs = sample(SAMPLES, file::appendNanos);
         }
-        System.out.println(median(trips) + " " + trips[0] + " " + trips[trips.length - 1] + " " + median(connects) + " "
-                + megabytesPerSecond + " " + median(fsyncs));
+        System.out.println(trips.median() + " " + trips.min() + " " + trips.max() + " " + connects.median() + " "
+                + megabytesPerSecond + " " + fsyncs.median());
     }
 
     private static Socket connect(InetSocketAddress peer) throws IOException {
@@ -95,8 +96,8 @@ final class CalibrationProbe {
         return bytes * 1e3 / (System.nanoTime() - startNanos);
     }
 
-    /** Returns the sorted durations of an action in milliseconds. */
-    private static double[] sample(int atMost, Action action) throws IOException {
+    /** Returns the durations of an action in milliseconds. */
+    private static Statistics sample(int atMost, Action action) throws IOException {
         double[] millis = new double[atMost];
         long endNanos = System.nanoTime() + SAMPLING_NANOS;
         int count = 0;
@@ -105,11 +106,7 @@ final class CalibrationProbe {
             action.run();
             millis[count++] = (System.nanoTime() - startNanos) / 1e6;
         }
-        return Arrays.stream(millis, 0, count).sorted().toArray();
-    }
-
-    private static double median(double[] sorted) {
-        return sorted[sorted.length / 2];
+        return Statistics.of(Arrays.copyOf(millis, count));
     }
 
     private interface Action {

@@ -2,23 +2,27 @@ package io.matriarch.bench.wan;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Comparator;
+import io.matriarch.bench.summary.Statistics;
+import io.matriarch.bench.summary.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats the results for one topology as a table and as JSON. */
 record WanReport(Floors floors, List<WanResult> results) {
-    private static final String LABEL = "%-16s %-10s";
-    private static final String CELL = " %22s";
+    private static final int CELL_WIDTH = 21;
+    private static final Table PROGRESS = new Table()
+            .left("workload", 15)
+            .left("unit", 10)
+            .right("value", CELL_WIDTH)
+            .left("leader", 0);
 
     static String line(WanResult result) {
-        return String.format(
-                Locale.ROOT,
-                LABEL + CELL + "   leader in site %d",
+        return PROGRESS.row(
                 result.workload().label(),
                 result.workload().unit(),
-                cell(result),
-                result.leaderSite());
+                cell(result.workload(), result.value(), result.multiple()),
+                "leader in site " + result.leaderSite());
     }
 
     /** Returns a table with the median of each workload and system. */
@@ -29,20 +33,16 @@ record WanReport(Floors floors, List<WanResult> results) {
         floors.links()
                 .values()
                 .forEach(link -> text.append("measured: ").append(link).append('\n'));
-        text.append(String.format(Locale.ROOT, "%n%-27s", "median (multiple of floor)"));
-        systems.forEach(system -> text.append(String.format(Locale.ROOT, CELL, system)));
+        Table table = new Table().left("median (multiple of floor)", 0).left("", 10);
+        for (String system : systems) {
+            table = table.right(system, CELL_WIDTH);
+        }
+        text.append('\n').append(table.header());
         for (WanWorkload workload :
                 results.stream().map(WanResult::workload).distinct().sorted().toList()) {
-            text.append('\n').append(String.format(Locale.ROOT, LABEL, workload.label(), workload.unit()));
-            for (String system : systems) {
-                List<WanResult> sorted = results.stream()
-                        .filter(result ->
-                                result.workload() == workload && result.system().equals(system))
-                        .sorted(Comparator.comparingDouble(WanResult::value))
-                        .toList();
-                text.append(
-                        String.format(Locale.ROOT, CELL, sorted.isEmpty() ? "-" : cell(sorted.get(sorted.size() / 2))));
-            }
+            List<String> cells = new ArrayList<>(List.of(workload.label(), workload.unit()));
+            systems.forEach(system -> cells.add(medianCell(workload, system)));
+            text.append('\n').append(table.row(cells.toArray()));
         }
         return text.append('\n').toString();
     }
@@ -65,11 +65,25 @@ record WanReport(Floors floors, List<WanResult> results) {
         }
     }
 
-    private static String cell(WanResult result) {
-        boolean isFractional = result.workload().unit().equals("ms") && result.value() < 100;
-        String value = String.format(Locale.ROOT, isFractional ? "%.2f" : "%,.0f", result.value());
-        return Double.isNaN(result.multiple())
-                ? value
-                : String.format(Locale.ROOT, "%s (%.2fx)", value, result.multiple());
+    /** The floor depends on the leader's site, so the multiple comes from the same results as the median. */
+    private String medianCell(WanWorkload workload, String system) {
+        List<WanResult> all = results.stream()
+                .filter(result ->
+                        result.workload() == workload && result.system().equals(system))
+                .toList();
+        if (all.isEmpty()) {
+            return "-";
+        }
+        List<WanResult> middle = Statistics.middle(all, WanResult::value);
+        return cell(
+                workload,
+                Statistics.of(middle, WanResult::value).median(),
+                Statistics.of(middle, WanResult::multiple).median());
+    }
+
+    private static String cell(WanWorkload workload, double value, double multiple) {
+        boolean isFractional = workload.unit().equals("ms") && value < 100;
+        String number = String.format(Locale.ROOT, isFractional ? "%.2f" : "%,.0f", value);
+        return Double.isNaN(multiple) ? number : String.format(Locale.ROOT, "%s (%.2fx)", number, multiple);
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.bench.workload;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -135,13 +136,16 @@ public final class BenchRun {
     }
 
     private void firstWrites(Flavor flavor, EnsembleProcess ensemble) throws IOException {
-        List<Duration> medians = FirstWrites.measure(
+        List<double[]> batches = FirstWrites.measure(
                 ensemble.servers().get(0).clientAddress(),
                 Workload.FIRST_WRITES.size(),
                 Workload.FIRST_WRITES_EACH,
                 settings.payloadBytes());
-        for (int i = 0; i < medians.size(); i++) {
-            add(Measurement.ofMillis(Workload.FIRST_WRITES.get(i), flavor, millis(medians.get(i))));
+        for (int i = 0; i < batches.size(); i++) {
+            add(Measurement.ofMillis(
+                    Workload.FIRST_WRITES.get(i),
+                    flavor,
+                    Statistics.of(batches.get(i)).median()));
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.run.Machine;
+import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.SystemLoad;
 import java.io.IOException;
@@ -20,7 +21,14 @@ import java.util.Optional;
 /** Formats the results of a run as a table and as JSON (docs/performance.md). */
 public final class Report {
     private static final int SCHEMA = 1;
-    private static final String ROW = "%-22s %-10s %32s %32s %7s  %s%n";
+    private static final Table TABLE = new Table()
+            .left("median [min..max]", 21)
+            .left("", 10)
+            .right(Flavor.MATRIARCH.label(), 31)
+            .right(Flavor.APACHE.label(), 31)
+            .right("ratio", 6)
+            .left("p50/p99 ms, Matriarch | ZooKeeper", 0);
+    private static final Table PROGRESS = new Table().left("workload", 21).right("value", 12);
 
     private final BenchSettings settings;
     private final Machine machine;
@@ -45,12 +53,8 @@ public final class Report {
     static String line(Measurement measurement) {
         Workload workload = measurement.workload();
         String value = number(workload, measurement.value());
-        String line = String.format(
-                Locale.ROOT,
-                "%-22s %12s %s",
-                workload.label(),
-                value,
-                workload.unit().label());
+        String line =
+                PROGRESS.row(workload.label(), value) + " " + workload.unit().label();
         if (Double.isNaN(measurement.p50Millis())) {
             return line;
         }
@@ -79,18 +83,10 @@ public final class Report {
                 machine.processors(),
                 machine.fileSystem(),
                 machine.forceMicros()));
-        text.append(String.format(
-                Locale.ROOT,
-                ROW,
-                "median [min..max]",
-                "",
-                Flavor.MATRIARCH.label(),
-                Flavor.APACHE.label(),
-                "ratio",
-                "p50/p99 ms, Matriarch | ZooKeeper"));
+        text.append(TABLE.header()).append(System.lineSeparator());
         for (Workload workload : Workload.values()) {
             if (settings.workloads().contains(workload)) {
-                text.append(row(workload));
+                text.append(row(workload)).append(System.lineSeparator());
             }
         }
         text.append(tlsOverhead(Workload.WRITE_PIPELINED, Workload.TLS_WRITE_PIPELINED));
@@ -162,9 +158,9 @@ public final class Report {
 
     private static ObjectNode json(Summary summary) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.put("median", summary.median());
-        node.put("min", summary.min());
-        node.put("max", summary.max());
+        node.put("median", summary.statistics().median());
+        node.put("min", summary.statistics().min());
+        node.put("max", summary.statistics().max());
         ArrayNode values = node.putArray("values");
         summary.values().forEach(m -> values.add(m.value()));
         if (!Double.isNaN(summary.median(Measurement::p50Millis))) {
@@ -180,14 +176,12 @@ public final class Report {
     private String row(Workload workload) {
         Optional<Summary> matriarch = summary(workload, Flavor.MATRIARCH);
         Optional<Summary> zookeeper = summary(workload, Flavor.APACHE);
-        return String.format(
-                Locale.ROOT,
-                ROW,
+        return TABLE.row(
                 workload.label(),
                 workload.unit().label(),
                 matriarch.map(Report::spread).orElse("-"),
                 zookeeper.map(Report::spread).orElse("-"),
-                ratio(workload).map(r -> String.format(Locale.ROOT, "%.2f", r)).orElse("-"),
+                ratio(workload).map(r -> Table.decimal(r, 2)).orElse("-"),
                 workload.unit() == Workload.Unit.PER_SECOND
                         ? matriarch.map(Report::latencies).orElse("-") + " | "
                                 + zookeeper.map(Report::latencies).orElse("-")
@@ -207,7 +201,9 @@ public final class Report {
                                 + " server CPU time per request: %.1f us plaintext, %.1f us TLS%n",
                         flavor.label(),
                         clear.label(),
-                        100 * after.get().median() / before.get().median(),
+                        100
+                                * after.get().statistics().median()
+                                / before.get().statistics().median(),
                         microsEach(before.get()),
                         microsEach(after.get())));
             }
@@ -221,8 +217,9 @@ public final class Report {
 
     private static String spread(Summary summary) {
         Workload workload = summary.workload();
-        return number(workload, summary.median()) + " [" + number(workload, summary.min()) + ".."
-                + number(workload, summary.max()) + "]";
+        return number(workload, summary.statistics().median()) + " ["
+                + number(workload, summary.statistics().min()) + ".."
+                + number(workload, summary.statistics().max()) + "]";
     }
 
     private static String latencies(Summary summary) {
@@ -239,7 +236,8 @@ public final class Report {
 
     private Optional<Double> ratio(Workload workload) {
         return summary(workload, Flavor.MATRIARCH).flatMap(matriarch -> summary(workload, Flavor.APACHE)
-                .map(zookeeper -> matriarch.median() / zookeeper.median()));
+                .map(zookeeper ->
+                        matriarch.statistics().median() / zookeeper.statistics().median()));
     }
 
     private static String number(Workload workload, double value) {

@@ -1,7 +1,7 @@
 package io.matriarch.bench.workload;
 
+import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.Flavor;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -20,25 +20,12 @@ record Summary(Workload workload, Flavor flavor, List<Measurement> values) {
         return values.isEmpty() ? Optional.empty() : Optional.of(new Summary(workload, flavor, values));
     }
 
-    double median() {
-        return median(Measurement::value);
+    Statistics statistics() {
+        return Statistics.of(values, Measurement::value);
     }
 
-    double min() {
-        return values.stream().mapToDouble(Measurement::value).min().orElseThrow();
-    }
-
-    double max() {
-        return values.stream().mapToDouble(Measurement::value).max().orElseThrow();
-    }
-
-    /** Returns the median of one field. For an even count, this is the mean of the two middle values. */
-    double median(ToDoubleFunction<Measurement> figure) {
-        double[] sorted = values.stream().mapToDouble(figure).sorted().toArray();
-        int middle = sorted.length / 2;
-        return sorted.length % 2 == 1
-                ? sorted[middle]
-                : Arrays.stream(sorted, middle - 1, middle + 1).sum() / 2;
+    double median(ToDoubleFunction<Measurement> field) {
+        return Statistics.of(values, field).median();
     }
 
     long errors() {

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class SummaryTest {
     @Test
     void medianOfAnOddNumberIsTheMiddleFigure() {
-        assertThat(times(Flavor.APACHE, 9, 1, 4).median()).isEqualTo(4);
+        assertThat(times(Flavor.APACHE, 9, 1, 4).statistics().median()).isEqualTo(4);
     }
 
     @Test
     void medianOfAnEvenNumberLiesBetweenTheMiddleTwo() {
-        assertThat(times(Flavor.APACHE, 9, 1, 4, 6).median()).isEqualTo(5);
+        assertThat(times(Flavor.APACHE, 9, 1, 4, 6).statistics().median()).isEqualTo(5);
     }
 
     @Test

@@ -7,9 +7,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -23,8 +21,8 @@ public final class FirstWrites {
 
     private FirstWrites() {}
 
-    /** Returns the median latency of each batch of {@code writesEach} writes, in order. */
-    public static List<Duration> measure(InetSocketAddress server, int groups, int writesEach, int payloadBytes)
+    /** Returns the latencies in milliseconds for each batch of {@code writesEach} writes, in order. */
+    public static List<double[]> measure(InetSocketAddress server, int groups, int writesEach, int payloadBytes)
             throws IOException {
         try (Socket socket = new Socket()) {
             socket.setTcpNoDelay(true);
@@ -37,20 +35,19 @@ public final class FirstWrites {
             out.write(Frames.create(PATH, new byte[0]));
             answer(in);
             byte[] write = Frames.setData(PATH, new byte[payloadBytes]);
-            List<Duration> medians = new ArrayList<>();
+            List<double[]> batches = new ArrayList<>();
             for (int group = 0; group < groups; group++) {
-                long[] nanos = new long[writesEach];
+                double[] millis = new double[writesEach];
                 for (int i = 0; i < writesEach; i++) {
                     ByteBuffer.wrap(write).putInt(Frames.XID_OFFSET, i + 1);
                     long sentNanos = System.nanoTime();
                     out.write(write);
                     answer(in);
-                    nanos[i] = System.nanoTime() - sentNanos;
+                    millis[i] = (System.nanoTime() - sentNanos) / 1e6;
                 }
-                Arrays.sort(nanos);
-                medians.add(Duration.ofNanos(nanos[writesEach / 2]));
+                batches.add(millis);
             }
-            return medians;
+            return batches;
         }
     }
 

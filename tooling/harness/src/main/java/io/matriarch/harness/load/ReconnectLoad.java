@@ -35,12 +35,11 @@ public final class ReconnectLoad implements AutoCloseable {
 
     /**
      * The result of reconnecting all clients at once.
-     * @param allMillis time until the last session was resumed
-     * @param medianMillis median time to resume a session
-     * @param newMedianMillis median time to open a new session
+     * @param resumedMillis the time that each client took to resume its session
+     * @param openedMillis the time that each new client took to open a session
      * @param lostSessions number of sessions that could not be resumed
      */
-    public record Result(double allMillis, double medianMillis, double newMedianMillis, int lostSessions) {}
+    public record Result(List<Double> resumedMillis, List<Double> openedMillis, int lostSessions) {}
 
     /** Opens the sessions that are resumed later. */
     public void arrive(Duration bound) throws IOException {
@@ -63,19 +62,15 @@ public final class ReconnectLoad implements AutoCloseable {
         }
         long begunNanos = System.nanoTime();
         serve(all, bound);
-        long[] back = nanos(members, begunNanos);
-        long[] fresh = nanos(newcomers, begunNanos);
         int lost =
                 (int) members.stream().filter(ReconnectClient::hasLostSession).count();
-        return new Result(
-                back[back.length - 1] / 1e6, back[back.length / 2] / 1e6, fresh[fresh.length / 2] / 1e6, lost);
+        return new Result(millis(members, begunNanos), millis(newcomers, begunNanos), lost);
     }
 
-    private static long[] nanos(List<ReconnectClient> of, long sinceNanos) {
-        return of.stream()
-                .mapToLong(each -> each.servedNanos() - sinceNanos)
-                .sorted()
-                .toArray();
+    private static List<Double> millis(List<ReconnectClient> clients, long sinceNanos) {
+        return clients.stream()
+                .map(each -> (each.servedNanos() - sinceNanos) / 1e6)
+                .toList();
     }
 
     private void serve(List<ReconnectClient> coming, Duration bound) throws IOException {

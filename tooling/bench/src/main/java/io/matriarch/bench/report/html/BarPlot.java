@@ -15,8 +15,10 @@ final class BarPlot {
 
     /** Returns the chart as SVG. */
     static String svg(ReportMetric figure, Map<Implementation, Series> series) {
-        double greatest =
-                series.values().stream().mapToDouble(Series::max).max().orElse(1);
+        double greatest = series.values().stream()
+                .mapToDouble(each -> each.statistics().max())
+                .max()
+                .orElse(1);
         double scale = (WIDTH - 2) / Math.max(greatest, 1e-9);
         StringBuilder svg = new StringBuilder(format(
                 "<svg class=\"bars\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
@@ -26,10 +28,12 @@ final class BarPlot {
             Series each = entry.getValue();
             svg.append(format(
                     "<rect class=\"%s\" y=\"%d\" width=\"%.1f\" height=\"%d\" rx=\"2\"/>",
-                    entry.getKey().key(), y + 2, Math.max(1, each.median() * scale), ROW - 4));
+                    entry.getKey().key(), y + 2, Math.max(1, each.statistics().median() * scale), ROW - 4));
             svg.append(format(
                     "<path class=\"spread\" d=\"M%.1f %dH%.1f\"/>",
-                    Math.max(0, each.min() * scale), y + ROW / 2, each.max() * scale));
+                    Math.max(0, each.statistics().min() * scale),
+                    y + ROW / 2,
+                    each.statistics().max() * scale));
             y += ROW;
         }
         return svg.append("</svg>").toString();

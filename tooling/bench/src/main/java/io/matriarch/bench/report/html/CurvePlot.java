@@ -4,6 +4,7 @@ import static io.matriarch.bench.report.html.Markup.format;
 
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.run.Implementation;
+import io.matriarch.bench.summary.Statistics;
 import java.util.Map;
 import java.util.NavigableMap;
 
@@ -39,17 +40,14 @@ final class CurvePlot {
         isCounted = greatest < MOST_COUNTED;
         fromX = isCounted ? 0 : Math.floor(Math.log10(least));
         toX = isCounted ? greatest : Math.max(fromX + 1, Math.ceil(Math.log10(greatest)));
-        fromY = Math.floor(Math.log10(extreme(true)));
-        toY = Math.max(fromY + 1, Math.ceil(Math.log10(extreme(false))));
-    }
-
-    private double extreme(boolean isLeast) {
-        double[] all = curves.values().stream()
-                .flatMap(curve -> curve.values().stream())
-                .mapToDouble(series -> Math.max(1e-3, isLeast ? series.min() : series.max()))
-                .sorted()
-                .toArray();
-        return all[isLeast ? 0 : all.length - 1];
+        Statistics all = Statistics.of(
+                curves.values().stream()
+                        .flatMap(curve -> curve.values().stream())
+                        .flatMap(series -> series.values().stream())
+                        .toList(),
+                value -> Math.max(1e-3, value.value()));
+        fromY = Math.floor(Math.log10(all.min()));
+        toY = Math.max(fromY + 1, Math.ceil(Math.log10(all.max())));
     }
 
     /** Returns the chart as SVG for a page that provides the style sheet. */
@@ -88,7 +86,7 @@ final class CurvePlot {
         StringBuilder dots = new StringBuilder();
         curve.forEach((at, series) -> {
             double x = x(at);
-            double y = y(series.median());
+            double y = y(series.statistics().median());
             line.append(format("%s%.1f %.1f", line.isEmpty() ? "M" : "L", x, y));
             dots.append(format(
                     "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"4\"><title>%s, %,.0f %s: %s %s</title></circle>",
@@ -98,7 +96,7 @@ final class CurvePlot {
                     contestant.label(),
                     at,
                     Markup.escape(figure.axis()),
-                    Markup.number(series.median()),
+                    Markup.number(series.statistics().median()),
                     figure.unit()));
         });
         svg.append(format("<path class=\"line %s\" d=\"%s\"/>", contestant.key(), line))

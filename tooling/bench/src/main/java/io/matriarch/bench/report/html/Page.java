@@ -104,7 +104,10 @@ public final class Page {
     private static String cell(ReportMetric figure, Series series) {
         String text = format(
                 "<b>%s</b> %s <small>%s – %s",
-                number(series.median()), figure.unit(), number(series.min()), number(series.max()));
+                number(series.statistics().median()),
+                figure.unit(),
+                number(series.statistics().min()),
+                number(series.statistics().max()));
         return text + (series.cpuMicros() > 0 ? format(", CPU %s µs", number(series.cpuMicros())) : "") + "</small>";
     }
 
@@ -112,8 +115,8 @@ public final class Page {
         if (!series.containsKey(Implementation.MATRIARCH) || !series.containsKey(Implementation.APACHE)) {
             return "–";
         }
-        double ratio = series.get(Implementation.MATRIARCH).median()
-                / series.get(Implementation.APACHE).median();
+        double ratio = series.get(Implementation.MATRIARCH).statistics().median()
+                / series.get(Implementation.APACHE).statistics().median();
         boolean isBetter = figure.isMoreBetter() ? ratio > 1 : ratio < 1;
         return format("<span class=\"%s\">%s</span>", isBetter ? "better" : "worse", number(ratio));
     }

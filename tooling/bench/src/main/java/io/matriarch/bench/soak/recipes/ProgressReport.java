@@ -1,12 +1,13 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.bench.summary.Table;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * The results of a run.
@@ -50,22 +51,18 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
 
     private void appendTable(StringBuilder text) {
         List<Fault> faults = results.stream().map(CaseResult::fault).distinct().toList();
-        appendRow(text, "", faults, Fault::toString);
+        Table table = new Table().left("", 17);
+        for (Fault fault : faults) {
+            table = table.right(fault.toString(), "reports".length());
+        }
+        text.append(table.header()).append('\n');
         for (Recipe recipe : Recipe.values()) {
             List<CaseResult> row = resultsOf(recipe);
             if (!row.isEmpty()) {
-                appendRow(text, recipe.toString(), faults, fault -> cell(row, fault));
+                List<String> cells = new ArrayList<>(List.of(recipe.toString()));
+                faults.forEach(fault -> cells.add(cell(row, fault)));
+                text.append(table.row(cells.toArray())).append('\n');
             }
-        }
-        text.append('\n');
-    }
-
-    private static void appendRow(StringBuilder text, String name, List<Fault> faults, Function<Fault, String> cell) {
-        text.append(String.format("%-17s", name));
-        for (Fault fault : faults) {
-            String value = cell.apply(fault);
-            int width = Math.max(fault.toString().length(), "reports".length());
-            text.append(" ".repeat(1 + Math.max(0, width - value.length()))).append(value);
         }
         text.append('\n');
     }

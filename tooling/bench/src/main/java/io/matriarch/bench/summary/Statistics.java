@@ -1,0 +1,62 @@
+package io.matriarch.bench.summary;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+
+/** The order statistics of one or more samples. Loads with too many samples to keep use HdrHistogram instead. */
+public final class Statistics {
+    private final double[] sorted;
+
+    private Statistics(DoubleStream samples) {
+        sorted = samples.sorted().toArray();
+        if (sorted.length == 0) {
+            throw new IllegalArgumentException("statistics need at least one sample");
+        }
+    }
+
+    /** Returns the statistics of these samples. */
+    public static Statistics of(double... samples) {
+        return new Statistics(Arrays.stream(samples));
+    }
+
+    /** Returns the statistics of these samples. */
+    public static Statistics of(Collection<Double> samples) {
+        return of(samples, Double::doubleValue);
+    }
+
+    /** Returns the statistics of one field of these results. */
+    public static <T> Statistics of(Collection<T> results, ToDoubleFunction<? super T> field) {
+        return new Statistics(results.stream().mapToDouble(field));
+    }
+
+    /** Returns the one or two results that determine the median of a field. There must be at least one result. */
+    public static <T> List<T> middle(Collection<T> results, ToDoubleFunction<? super T> field) {
+        List<T> ascending =
+                results.stream().sorted(Comparator.comparingDouble(field)).toList();
+        return ascending.subList((ascending.size() - 1) / 2, ascending.size() / 2 + 1);
+    }
+
+    /** Returns the middle sample, or for an even count the mean of the two middle samples. */
+    public double median() {
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    /** Returns the first sample after the lowest 99%. For up to 100 samples, this is the maximum. */
+    public double p99() {
+        return sorted[(int) (sorted.length * 99L / 100)];
+    }
+
+    /** Returns the smallest sample. */
+    public double min() {
+        return sorted[0];
+    }
+
+    /** Returns the largest sample. */
+    public double max() {
+        return sorted[sorted.length - 1];
+    }
+}

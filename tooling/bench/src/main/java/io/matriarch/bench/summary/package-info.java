@@ -1,0 +1,5 @@
+/** Summarizes results: the statistics and the text table of every benchmark and soak test. Uses only the JDK. */
+@NullMarked
+package io.matriarch.bench.summary;
+
+import org.jspecify.annotations.NullMarked;

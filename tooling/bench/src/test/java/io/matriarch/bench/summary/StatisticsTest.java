@@ -1,0 +1,37 @@
+package io.matriarch.bench.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+class StatisticsTest {
+    @Test
+    void median_isTheMiddleSampleOrTheMeanOfTheMiddleTwo() {
+        assertThat(Statistics.of(7).median()).isEqualTo(7);
+        assertThat(Statistics.of(9, 1, 4).median()).isEqualTo(4);
+        assertThat(Statistics.of(9, 1, 4, 6).median()).isEqualTo(5);
+    }
+
+    @Test
+    void extremesAndP99_ignoreTheOrderOfTheSamples() {
+        Statistics statistics = Statistics.of(
+                DoubleStream.iterate(1000, each -> each - 1).limit(1000).toArray());
+        assertThat(List.of(statistics.min(), statistics.p99(), statistics.max()))
+                .containsExactly(1.0, 991.0, 1000.0);
+    }
+
+    @Test
+    void middle_returnsTheResultsThatDetermineTheMedian() {
+        assertThat(Statistics.middle(List.of("ccc", "a", "bb"), String::length)).containsExactly("bb");
+        assertThat(Statistics.middle(List.of("ccc", "a", "dddd", "bb"), String::length))
+                .containsExactly("bb", "ccc");
+    }
+
+    @Test
+    void emptyInput_isRejected() {
+        assertThatThrownBy(() -> Statistics.of(List.of())).isInstanceOf(IllegalArgumentException.class);
+    }
+}
