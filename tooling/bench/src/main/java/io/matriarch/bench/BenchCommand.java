@@ -12,11 +12,9 @@ import io.matriarch.bench.run.Machine;
 import io.matriarch.bench.wan.PrivateNetwork;
 import io.matriarch.bench.wan.WanBenchmark;
 import io.matriarch.bench.wan.WanOptions;
-import io.matriarch.bench.workload.BenchRun;
 import io.matriarch.bench.workload.BenchSettings;
-import io.matriarch.bench.workload.Measurement;
-import io.matriarch.bench.workload.Report;
 import io.matriarch.bench.workload.Workload;
+import io.matriarch.bench.workload.WorkloadBenchmark;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.option.TimeSpan;
@@ -25,10 +23,8 @@ import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -181,8 +177,8 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
-        Instant started = Instant.now();
+    public Integer call() throws IOException, InterruptedException {
+
         PrintWriter out = spec().commandLine().getOut();
         PrintWriter err = spec().commandLine().getErr();
         if (wan.isRequested()) {
@@ -191,34 +187,10 @@ public final class BenchCommand implements Callable<Integer> {
         if (report != null) {
             return report(report, err);
         }
-        BenchSettings settings = settings();
-        if (settings.flavors().contains(Flavor.MATRIARCH)) {
-            Installation.prepare(err::println);
-        }
-        Machine machine = Machine.inspect(settings.directory());
-        if (machine.fileSystem().equals("tmpfs")) {
-            err.println("note: " + settings.directory() + " is on tmpfs, so the results exclude fsync latency");
-        }
-        BenchRun run = new BenchRun(settings, line -> {
-            err.println(line);
-            err.flush();
-        });
-        List<Measurement> measurements = run.run();
-        Report report = new Report(settings, machine, started, measurements, run.failures());
-        out.println();
-        out.print(report.table());
-        out.flush();
-        if (json != null) {
-            report.writeJson(json);
-            err.println("results written to " + json);
-        }
-        if (!settings.isDataKept()) {
-            Files.deleteIfExists(settings.directory());
-        }
-        return run.failures().isEmpty() ? 0 : 1;
+        return new WorkloadBenchmark(settings()).run(out, err, json) ? 0 : 1;
     }
 
-    private int report(Path directory, PrintWriter err) throws IOException {
+    private int report(Path directory, PrintWriter err) throws IOException, InterruptedException {
         require(runs >= 1, "--runs must be at least 1");
         for (String prefix : only) {
             require(
@@ -244,12 +216,12 @@ public final class BenchCommand implements Callable<Integer> {
                     err.println(line);
                     err.flush();
                 });
-        int broken = run.run();
+        boolean isSuccessful = run.run();
         err.println("report written to " + directory.resolve("index.html").toAbsolutePath());
-        return broken == 0 ? 0 : 1;
+        return isSuccessful ? 0 : 1;
     }
 
-    private int emulatedNetwork(PrintWriter out, PrintWriter err) throws IOException {
+    private int emulatedNetwork(PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
         requireValidSizes();
         CommandLine.ParseResult given = spec().commandLine().getParseResult();
         WanBenchmark benchmark = new WanBenchmark(

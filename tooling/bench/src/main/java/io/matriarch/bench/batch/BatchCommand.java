@@ -1,5 +1,7 @@
 package io.matriarch.bench.batch;
 
+import io.matriarch.bench.run.Runner;
+import io.matriarch.bench.run.Turn;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
@@ -19,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,7 +76,7 @@ public final class BatchCommand implements Callable<Integer> {
     public BatchCommand() {}
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         require(znodes >= 1 && znodes <= MAX_ZNODES, "--znodes", znodes, "1 to " + MAX_ZNODES);
         require(rounds >= 1, "--rounds", rounds, "at least 1");
         require(warmUpRounds >= 0, "--warm-up", warmUpRounds, "at least 0");
@@ -83,11 +84,10 @@ public final class BatchCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         SystemLoad.note().ifPresent(out::println);
         Installation.prepare(err::println);
-        Path directory = ChildProcesses.temporaryDirectory("matriarch-bench-batch-");
         List<Result> results = new ArrayList<>();
         for (Flavor flavor : List.of(Flavor.APACHE, Flavor.MATRIARCH)) {
             try {
-                results.addAll(measure(flavor, directory.resolve(flavor.name())));
+                results.addAll(measure(flavor, ChildProcesses.temporaryDirectory("matriarch-bench-batch-")));
             } catch (IOException | IllegalStateException e) {
                 err.println(flavor.label() + " failed: " + e);
                 return 1;
@@ -98,7 +98,7 @@ public final class BatchCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Result> measure(Flavor flavor, Path directory) throws IOException {
+    private List<Result> measure(Flavor flavor, Path directory) throws IOException, InterruptedException {
         EnsembleOptions options = EnsembleOptions.of(directory, flavor, SERVERS)
                 .withHeapMegabytes(HEAP_MEGABYTES)
                 .withApacheLogLevel("WARN");
@@ -106,29 +106,33 @@ public final class BatchCommand implements Callable<Integer> {
         List<BatchMethod> methods = Arrays.stream(BatchMethod.values())
                 .filter(method -> hasKeeper || !method.needsKeeper())
                 .toList();
-        Map<BatchMethod, List<Double>> times = new EnumMap<>(BatchMethod.class);
+        Map<BatchMethod, List<List<Double>>> times;
         try (EnsembleProcess ensemble =
                 EnsembleProcess.create(hasKeeper ? options.withSetting("matriarch.keeper.enabled", "true") : options)) {
             ensemble.startAll();
             ensemble.awaitServing(Duration.ofMinutes(2));
             try (Pipeline client = new Pipeline(ensemble.follower().clientAddress())) {
                 create(client, listPaths());
-                for (int round = -warmUpRounds; round < rounds; round++) {
-                    for (BatchMethod method : methods) {
-                        for (int i = 0; i < method.runsIn(round); i++) {
-                            double millis = time(client, method);
-                            if (round >= 0) {
-                                times.computeIfAbsent(method, key -> new ArrayList<>())
-                                        .add(millis);
-                            }
-                        }
-                    }
-                }
+                times = Runner.of(methods)
+                        .warmUpRounds(warmUpRounds)
+                        .rounds(rounds)
+                        .collect(turn -> times(client, turn));
             }
         }
         return times.entrySet().stream()
-                .map(entry -> new Result(flavor, entry.getKey(), entry.getValue()))
+                .map(entry -> new Result(
+                        flavor,
+                        entry.getKey(),
+                        entry.getValue().stream().flatMap(List::stream).toList()))
                 .toList();
+    }
+
+    private List<Double> times(Pipeline client, Turn<BatchMethod> turn) throws IOException {
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < turn.subject().runsIn(turn.round() - 1); i++) {
+            millis.add(time(client, turn.subject()));
+        }
+        return millis;
     }
 
     /** The next creation of the subtree fails if a method has left its root behind. */

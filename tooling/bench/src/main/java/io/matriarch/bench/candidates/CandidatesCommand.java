@@ -1,9 +1,9 @@
 package io.matriarch.bench.candidates;
 
+import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -93,14 +93,12 @@ public final class CandidatesCommand implements Callable<Integer> {
                 runs,
                 WARM_UPS);
         out.println(TABLE.header());
-        for (Flavor flavor : Flavor.values()) {
-            measure(flavor, out);
-        }
+        Runner.of(List.of(Flavor.values())).run(turn -> measure(turn.subject(), turn.directory(), out));
         return 0;
     }
 
-    private void measure(Flavor flavor, PrintWriter out) throws IOException, InterruptedException {
-        Path directory = ChildProcesses.temporaryDirectory("matriarch-bench-candidates-");
+    private void measure(Flavor flavor, Path directory, PrintWriter out) throws IOException, InterruptedException {
+
         EnsembleOptions options = EnsembleOptions.of(directory, flavor, 1)
                 .withSetting("tickTime", Integer.toString(tickMillis))
                 .withApacheLogLevel("WARN");
@@ -108,25 +106,20 @@ public final class CandidatesCommand implements Callable<Integer> {
                 FsyncProbe file = FsyncProbe.in(directory)) {
             CandidateFailoverBenchmark handOver = new CandidateFailoverBenchmark(
                     server.server(1).clientAddress().getPort(), timeoutMillis);
-            for (int i = 0; i < WARM_UPS; i++) {
-                for (MeasuredCandidate.Library library : MeasuredCandidate.Library.values()) {
-                    handOver.resignationMillis(library);
-                }
-            }
+            List<MeasuredCandidate.Library> libraries = List.of(MeasuredCandidate.Library.values());
+            Runner.of(libraries).rounds(WARM_UPS).run(turn -> handOver.resignationMillis(turn.subject()));
             Map<MeasuredCandidate.Library, LatencySamples> samples = new EnumMap<>(MeasuredCandidate.Library.class);
-            for (int i = 0; i < Math.max(runs, crashes); i++) {
-                // Alternate, so that background load on the CPU and the disk affects both libraries equally.
-                for (MeasuredCandidate.Library library : MeasuredCandidate.Library.values()) {
-                    LatencySamples of = samples.computeIfAbsent(library, none -> new LatencySamples());
-                    if (i < runs) {
-                        of.forced.add(file.appendNanos() / 1e6);
-                        of.resigned.add(handOver.resignationMillis(library));
-                    }
-                    if (i < crashes) {
-                        of.crashed.add(handOver.crashMillis(library));
-                    }
+            Runner.of(libraries).rounds(Math.max(runs, crashes)).run(turn -> {
+                MeasuredCandidate.Library library = turn.subject();
+                LatencySamples of = samples.computeIfAbsent(library, none -> new LatencySamples());
+                if (turn.round() <= runs) {
+                    of.forced.add(file.appendNanos() / 1e6);
+                    of.resigned.add(handOver.resignationMillis(library));
                 }
-            }
+                if (turn.round() <= crashes) {
+                    of.crashed.add(handOver.crashMillis(library));
+                }
+            });
             samples.forEach((library, of) -> out.println(TABLE.row(
                     flavor.label(), library.label(), figure(of.resigned), figure(of.forced), figure(of.crashed))));
             out.flush();

@@ -1,6 +1,7 @@
 package io.matriarch.bench.candidates;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.cli.option.TimeSpan;
@@ -102,27 +103,24 @@ public final class KillsCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
         out.println(TABLE.header());
-        for (Flavor flavor : Flavor.values()) {
-            try (EnsembleProcess servers = start(flavor)) {
+        Runner.of(List.of(Flavor.values())).run(turn -> {
+            EnsembleOptions options =
+                    EnsembleOptions.of(turn.directory(), turn.subject(), 3).withApacheLogLevel("WARN");
+            try (EnsembleProcess servers = EnsembleProcess.start(options)) {
                 new CycleLoad(
                                 servers.servers().stream()
                                         .map(ServerProcess::clientAddress)
                                         .toList(),
                                 ShortSession::use)
                         .run(Duration.ofMillis(warmUpMillis), Duration.ZERO);
-                measure(flavor, servers.connectString(), out);
+                measure(turn.subject(), servers.connectString(), out);
             }
-        }
+        });
         Path file = picture;
         if (file != null) {
             drawn.write(file);
         }
         return 0;
-    }
-
-    private static EnsembleProcess start(Flavor flavor) throws IOException {
-        Path directory = ChildProcesses.temporaryDirectory("matriarch-bench-kills-");
-        return EnsembleProcess.start(EnsembleOptions.of(directory, flavor, 3).withApacheLogLevel("WARN"));
     }
 
     private void measure(Flavor flavor, String servers, PrintWriter out) throws IOException, InterruptedException {

@@ -1,15 +1,13 @@
 package io.matriarch.bench.elections;
 
+import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
-import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,17 +96,10 @@ public final class ElectionsCommand implements Callable<Integer> {
         }
     }
 
-    /** The implementations take turns, so that both see the same background load. */
     private Map<Flavor, List<ElectionRun>> measure(int size) throws IOException, InterruptedException {
-        Map<Flavor, List<ElectionRun>> runs = new EnumMap<>(Flavor.class);
-        for (int round = 0; round < rounds; round++) {
-            for (Flavor each : flavor == null ? List.of(Flavor.values()) : List.of(flavor)) {
-                EnsembleOptions options =
-                        EnsembleOptions.of(ChildProcesses.temporaryDirectory("matriarch-bench-elections-"), each, size);
-                runs.computeIfAbsent(each, key -> new ArrayList<>()).add(ElectionRun.measure(options));
-            }
-        }
-        return runs;
+        return Runner.of(flavor == null ? List.of(Flavor.values()) : List.of(flavor))
+                .rounds(rounds)
+                .collect(turn -> ElectionRun.measure(EnsembleOptions.of(turn.directory(), turn.subject(), size)));
     }
 
     static boolean meetsGoal(List<ElectionRun> runs) {

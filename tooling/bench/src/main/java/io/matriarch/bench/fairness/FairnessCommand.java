@@ -1,8 +1,9 @@
 package io.matriarch.bench.fairness;
 
+import io.matriarch.bench.run.Runner;
+import io.matriarch.bench.run.Turn;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
-import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -10,6 +11,7 @@ import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.TlsSetup;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -74,7 +76,7 @@ public final class FairnessCommand implements Callable<Integer> {
     public FairnessCommand() {}
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (rounds < 1) {
             throw new ParameterException(
                     spec.commandLine(), "Invalid value " + rounds + " for --rounds: expected at least 1");
@@ -85,21 +87,26 @@ public final class FairnessCommand implements Callable<Integer> {
         int status = 0;
         try {
             Installation.prepare(err::println);
-            for (int round = 0; round < (isQuick ? 1 : rounds); round++) {
-                for (Flavor each : flavor == null ? List.of(Flavor.values()) : List.of(flavor)) {
-                    err.println("round " + (round + 1) + ": " + each.label());
-                    err.flush();
-                    // ZooKeeper needs another transport for TLS, which must not affect the plaintext workloads.
-                    measure(
-                            each,
-                            workloads.stream().filter(one -> !one.isSecure()).toList(),
-                            results);
-                    measure(
-                            each,
-                            workloads.stream().filter(HeavyWorkload::isSecure).toList(),
-                            results);
-                }
-            }
+            Runner.of(flavor == null ? List.of(Flavor.values()) : List.of(flavor))
+                    .rounds(isQuick ? 1 : rounds)
+                    .run(turn -> {
+                        err.println(
+                                "round " + turn.round() + ": " + turn.subject().label());
+                        err.flush();
+                        // ZooKeeper needs another transport for TLS, which must not affect the plaintext workloads.
+                        measure(
+                                turn,
+                                workloads.stream()
+                                        .filter(one -> !one.isSecure())
+                                        .toList(),
+                                results);
+                        measure(
+                                turn,
+                                workloads.stream()
+                                        .filter(HeavyWorkload::isSecure)
+                                        .toList(),
+                                results);
+                    });
         } catch (IOException e) {
             err.println("The benchmark failed: " + (e.getMessage() == null ? e : e.getMessage()));
             status = 1;
@@ -124,20 +131,23 @@ public final class FairnessCommand implements Callable<Integer> {
     }
 
     private void measure(
-            Flavor of, List<HeavyWorkload> workloads, Map<HeavyWorkload, Map<Flavor, List<FairnessRun.Result>>> results)
+            Turn<Flavor> turn,
+            List<HeavyWorkload> workloads,
+            Map<HeavyWorkload, Map<Flavor, List<FairnessRun.Result>>> results)
             throws IOException {
         if (workloads.isEmpty()) {
             return;
         }
-        EnsembleOptions options = EnsembleOptions.of(
-                        ChildProcesses.temporaryDirectory("matriarch-bench-fairness-"), of, 1)
+        boolean isSecure = workloads.get(0).isSecure();
+        Path directory = turn.directory().resolve(isSecure ? "tls" : "plaintext");
+        EnsembleOptions options = EnsembleOptions.of(directory, turn.subject(), 1)
                 .withHeapMegabytes(1024)
                 .withSetting("snapCount", "5000000")
                 .withSetting("maxClientCnxns", "0")
                 .withSetting("maxSessionTimeout", Integer.toString(BenchSession.TIMEOUT_MILLIS))
                 .withApacheLogLevel("WARN");
         SSLContext tls = null;
-        if (workloads.get(0).isSecure()) {
+        if (isSecure) {
             TlsSetup certificates = new TlsSetup(options.directory().resolve("keys"));
             options = certificates
                     .withKey(options, certificates.issue("server", TlsSetup.LOOPBACK))
@@ -150,7 +160,7 @@ public final class FairnessCommand implements Callable<Integer> {
             for (HeavyWorkload workload : workloads) {
                 FairnessRun.Result result = run.measure(workload);
                 results.computeIfAbsent(workload, key -> new EnumMap<>(Flavor.class))
-                        .computeIfAbsent(of, key -> new ArrayList<>())
+                        .computeIfAbsent(turn.subject(), key -> new ArrayList<>())
                         .add(result);
             }
         }

@@ -1,5 +1,6 @@
 package io.matriarch.bench.join;
 
+import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
@@ -77,7 +78,7 @@ public final class JoinCommand implements Callable<Integer> {
     public JoinCommand() {}
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         List<Flavor> flavors = validate();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
@@ -95,23 +96,15 @@ public final class JoinCommand implements Callable<Integer> {
                 writesPerSecond,
                 heapMegabytes());
         out.println(TABLE.header());
-        int failures = 0;
-        for (int round = 1; round <= rounds; round++) {
-            for (Flavor each : flavors) {
-                Path data =
-                        directory.resolve("round-" + round + "-" + each.name().toLowerCase(Locale.ROOT));
-                try {
-                    print(each, JoinRun.measure(options(each, data), snapshot, writesPerSecond), out);
-                } catch (IOException | IllegalStateException e) {
-                    err.println(each.label() + " failed: " + e.getMessage());
-                    failures++;
-                }
-                if (dataDirectory == null) {
-                    ChildProcesses.delete(data.toFile());
-                }
-            }
-        }
-        return failures == 0 ? 0 : 1;
+        boolean isSuccessful = Runner.of(flavors)
+                .rounds(rounds)
+                .dataIn(directory, dataDirectory != null)
+                .onFailure((turn, e) -> err.println(turn.subject().label() + " failed: " + e.getMessage()))
+                .run(turn -> {
+                    EnsembleOptions options = options(turn.subject(), turn.directory());
+                    print(turn.subject(), JoinRun.measure(options, snapshot, writesPerSecond), out);
+                });
+        return isSuccessful ? 0 : 1;
     }
 
     private EnsembleOptions options(Flavor of, Path directory) {

@@ -1,8 +1,8 @@
 package io.matriarch.bench.reconnect;
 
+import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
-import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -11,6 +11,7 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.ReconnectLoad;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class ReconnectCommand implements Callable<Integer> {
     public ReconnectCommand() {}
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         if (rounds < 1
                 || servers < 1
                 || servers > 9
@@ -92,19 +93,17 @@ public final class ReconnectCommand implements Callable<Integer> {
                 servers,
                 rounds);
         out.println(TABLE.header());
-        int lost = 0;
+        List<Integer> lostSessions = new ArrayList<>();
         for (int size : clientCounts) {
-            for (Flavor each : Flavor.values()) {
-                lost += flavor == null || flavor == each ? measure(each, size, out) : 0;
-            }
+            Runner.of(flavor == null ? List.of(Flavor.values()) : List.of(flavor))
+                    .run(turn -> lostSessions.add(measure(turn.subject(), turn.directory(), size, out)));
         }
-        return lost == 0 ? 0 : 1;
+        return lostSessions.stream().allMatch(lost -> lost == 0) ? 0 : 1;
     }
 
     /** Prints one row of results and returns the number of lost sessions. */
-    private int measure(Flavor of, int size, PrintWriter out) throws IOException {
-        EnsembleOptions options = EnsembleOptions.of(
-                        ChildProcesses.temporaryDirectory("matriarch-bench-reconnect-"), of, servers)
+    private int measure(Flavor of, Path directory, int size, PrintWriter out) throws IOException {
+        EnsembleOptions options = EnsembleOptions.of(directory, of, servers)
                 .withHeapMegabytes(512)
                 .withApacheLogLevel("WARN");
         List<ReconnectLoad.Result> returns = new ArrayList<>();

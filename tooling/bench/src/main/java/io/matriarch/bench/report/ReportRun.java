@@ -7,9 +7,10 @@ import io.matriarch.bench.report.result.Outcome;
 import io.matriarch.bench.report.result.ResultStore;
 import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
+import io.matriarch.bench.run.Runner;
+import io.matriarch.bench.run.Turn;
 import io.matriarch.bench.summary.Table;
 import io.matriarch.harness.ensemble.Flavor;
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +33,8 @@ public final class ReportRun {
     private final Settings settings;
     private final ResultStore store;
     private final Consumer<String> progress;
+
+    private record Subject(Experiment experiment, Implementation contestant) {}
 
     /**
      * The settings of a report.
@@ -72,28 +74,37 @@ public final class ReportRun {
         return experiments(null).stream().map(Experiment::name).toList();
     }
 
-    /** Runs the missing experiments and returns how many failed. The next run retries those. */
-    public int run() throws IOException {
-        int broken = 0;
-        for (int run = 1; run <= settings.runs(); run++) {
-            for (Experiment experiment : experiments(settings.etcd())) {
-                if (!isWanted(experiment, run)) {
-                    continue;
-                }
-                List<Implementation> order = new ArrayList<>(experiment.of());
-                if (run % 2 == 0) {
-                    Collections.reverse(order);
-                }
-                for (Implementation contestant : order) {
-                    if (isHere(contestant) && !store.has(experiment.name(), contestant, run, settings.isQuick())) {
-                        broken += measure(experiment, contestant, run) ? 0 : 1;
+    /** Runs the missing experiments and returns whether all succeeded. The next run retries those that failed. */
+    public boolean run() throws IOException, InterruptedException {
+        List<List<Subject>> comparisons =
+                experiments(settings.etcd()).stream().map(this::subjects).toList();
+        List<Outcome> outcomes = new ArrayList<>();
+        Runner.ofGroups(comparisons)
+                .rounds(settings.runs())
+                .alternating()
+                .dataIn(settings.dataDirectory(), false)
+                .run(turn -> {
+                    if (isMissing(turn.subject(), turn.round())) {
+                        Outcome outcome = measure(turn);
+                        outcomes.add(outcome);
+                        store.keep(outcome);
                         writePage();
                     }
-                }
-            }
-        }
+                });
         writePage();
-        return broken;
+        return outcomes.stream().allMatch(Outcome::isSound);
+    }
+
+    private List<Subject> subjects(Experiment experiment) {
+        return experiment.of().stream()
+                .map(each -> new Subject(experiment, each))
+                .toList();
+    }
+
+    private boolean isMissing(Subject subject, int run) throws IOException {
+        return isWanted(subject.experiment(), run)
+                && isHere(subject.contestant())
+                && !store.has(subject.experiment().name(), subject.contestant(), run, settings.isQuick());
     }
 
     private static List<Experiment> experiments(@Nullable Path etcd) {
@@ -125,10 +136,13 @@ public final class ReportRun {
                 : settings.flavors().contains(contestant.flavor());
     }
 
-    private boolean measure(Experiment experiment, Implementation contestant, int run) throws IOException {
+    /** A failure is part of the outcome, which also keeps the values that were measured before it. */
+    private Outcome measure(Turn<Subject> turn) throws IOException {
+        Experiment experiment = turn.subject().experiment();
+        Implementation contestant = turn.subject().contestant();
+        int run = turn.round();
         progress.accept("run " + run + ", " + experiment.name() + ", " + contestant.label());
-        Path data = Files.createTempDirectory(settings.dataDirectory(), "report");
-        ExperimentContext site = new ExperimentContext(data, contestant, settings.isQuick());
+        ExperimentContext site = new ExperimentContext(turn.directory(), contestant, settings.isQuick());
         Instant started = Instant.now();
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         String failure = "";
@@ -137,8 +151,6 @@ public final class ReportRun {
         } catch (IOException | RuntimeException e) {
             failure = e.getMessage() == null ? e.toString() : e.getMessage();
             progress.accept("  failed: " + failure);
-        } finally {
-            delete(data.toFile());
         }
         for (Value value : site.values()) {
             String at = value.at() == 0 ? "" : String.format(Locale.ROOT, " (%,.0f)", value.at());
@@ -147,7 +159,7 @@ public final class ReportRun {
                     value.figure().unit(),
                     value.figure().title() + at));
         }
-        store.keep(new Outcome(
+        return new Outcome(
                 experiment.name(),
                 contestant,
                 run,
@@ -156,8 +168,7 @@ public final class ReportRun {
                 started.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
                 load,
                 site.values(),
-                failure));
-        return failure.isEmpty();
+                failure);
     }
 
     private void writePage() throws IOException {
@@ -166,15 +177,5 @@ public final class ReportRun {
         for (Map.Entry<String, String> picture : page.pictures().entrySet()) {
             Files.writeString(settings.directory().resolve(picture.getKey() + ".svg"), picture.getValue());
         }
-    }
-
-    private static void delete(File file) {
-        File[] inside = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
-        if (inside != null) {
-            for (File one : inside) {
-                delete(one);
-            }
-        }
-        file.delete(); // best effort
     }
 }

@@ -3,7 +3,7 @@ package io.matriarch.bench.run;
 import io.matriarch.harness.ensemble.Flavor;
 import java.util.Locale;
 
-/** A server implementation in the report. */
+/** A server implementation in a benchmark that also measures etcd. */
 public enum Implementation {
     MATRIARCH("Matriarch"),
     APACHE("Apache ZooKeeper"),
@@ -13,6 +13,14 @@ public enum Implementation {
 
     Implementation(String label) {
         this.label = label;
+    }
+
+    /** Returns the implementation that corresponds to a {@link Flavor}. */
+    public static Implementation of(Flavor flavor) {
+        return switch (flavor) {
+            case MATRIARCH -> MATRIARCH;
+            case APACHE -> APACHE;
+        };
     }
 
     /** The name to print. */

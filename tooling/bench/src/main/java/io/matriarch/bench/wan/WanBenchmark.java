@@ -4,25 +4,25 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.bench.run.Implementation;
+import io.matriarch.bench.run.Runner;
+import io.matriarch.bench.run.Turn;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.SystemLoad;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Calibrates each emulated network, and then runs the rounds of each implementation on it. */
 public final class WanBenchmark {
-    private static final String ETCD = "etcd";
 
     private final Settings settings;
     private final List<Topology> topologies;
@@ -66,12 +66,13 @@ public final class WanBenchmark {
      * Runs the benchmark inside a {@link PrivateNetwork}, and returns whether every round succeeded.
      * @param json the file that also receives the results, or null
      */
-    public boolean run(PrintWriter out, PrintWriter progress, @Nullable Path json) throws IOException {
-        List<String> systems =
-                new ArrayList<>(settings.flavors().stream().map(Flavor::label).toList());
+    public boolean run(PrintWriter out, PrintWriter progress, @Nullable Path json)
+            throws IOException, InterruptedException {
+        List<Implementation> systems = new ArrayList<>(
+                settings.flavors().stream().map(Implementation::of).toList());
         if (systems.size() == Flavor.values().length) {
             if (EtcdEnsemble.isInstalled(settings.etcd())) {
-                systems.add(ETCD);
+                systems.add(Implementation.ETCD);
             } else {
                 progress.println("note: etcd is not measured; add it to the PATH, or specify --etcd DIR");
             }
@@ -98,54 +99,52 @@ public final class WanBenchmark {
         return failures.isEmpty();
     }
 
-    private WanReport measure(Topology topology, List<String> systems, Path root, PrintWriter progress)
-            throws IOException {
+    private WanReport measure(Topology topology, List<Implementation> systems, Path root, PrintWriter progress)
+            throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(root, "rtt-" + topology.rttMillis() + "-");
         Path programs = ChildProcesses.temporaryDirectory("matriarch-bench-programs");
         List<WanResult> results = new ArrayList<>();
-        List<String> order = new ArrayList<>(systems);
         try (EmulatedHosts hosts = new EmulatedHosts(topology, fsyncMillis, programs)) {
             progress.println(topology);
             Floors floors = Floors.calibrate(hosts, directory);
             floors.links().values().forEach(link -> progress.println("  measured: " + link));
-            for (int round = 1; round <= settings.rounds(); round++) {
-                for (String system : order) {
-                    String name = "round " + round + "/" + settings.rounds() + ", " + system;
-                    progress.println(name);
-                    hosts.heal();
-                    try (Cluster cluster = cluster(system, hosts, directory, round)) {
-                        new WanRound(settings, hosts, floors, system, cluster, result -> {
-                                    results.add(result);
-                                    progress.println("  " + WanReport.line(result));
-                                })
-                                .run(workloads);
-                    } catch (IOException | UncheckedIOException | IllegalStateException e) {
-                        failures.add(topology + ", " + name + ": " + e.getMessage());
+            Consumer<WanResult> listener = result -> {
+                results.add(result);
+                progress.println("  " + WanReport.line(result));
+            };
+            Runner.of(systems)
+                    .rounds(settings.rounds())
+                    .alternating()
+                    .dataIn(directory, settings.dataDirectory() != null)
+                    .onFailure((turn, e) -> {
+                        failures.add(topology + ", " + name(turn) + ": " + e.getMessage());
                         progress.println("  failed: " + e.getMessage());
-                    }
-                    if (settings.dataDirectory() == null) {
-                        ChildProcesses.delete(directory.toFile());
-                    }
-                }
-                // No implementation always gets the warmer machine.
-                Collections.reverse(order);
-            }
+                    })
+                    .run(turn -> {
+                        progress.println(name(turn));
+                        hosts.heal();
+                        Implementation system = turn.subject();
+                        try (Cluster cluster = cluster(system, hosts, turn.directory())) {
+                            new WanRound(settings, hosts, floors, system.label(), cluster, listener).run(workloads);
+                        }
+                    });
             return new WanReport(floors, results);
         }
     }
 
-    private Cluster cluster(String system, EmulatedHosts hosts, Path directory, int round) {
-        String prefix = "round-" + round + "-";
-        for (Flavor flavor : settings.flavors()) {
-            if (flavor.label().equals(system)) {
-                Path data = directory.resolve(prefix + flavor.name().toLowerCase(Locale.ROOT));
-                return new ZabCluster(
-                        hosts,
-                        EnsembleOptions.of(data, flavor, hosts.topology().servers())
-                                .withHeapMegabytes(settings.heapMegabytes())
-                                .withApacheLogLevel("WARN"));
-            }
+    private String name(Turn<Implementation> turn) {
+        return "round " + turn.round() + "/" + settings.rounds() + ", "
+                + turn.subject().label();
+    }
+
+    private Cluster cluster(Implementation system, EmulatedHosts hosts, Path directory) {
+        if (system == Implementation.ETCD) {
+            return new EtcdCluster(hosts, settings.etcd(), directory);
         }
-        return new EtcdCluster(hosts, settings.etcd(), directory.resolve(prefix + ETCD));
+        return new ZabCluster(
+                hosts,
+                EnsembleOptions.of(directory, system.flavor(), hosts.topology().servers())
+                        .withHeapMegabytes(settings.heapMegabytes())
+                        .withApacheLogLevel("WARN"));
     }
 }

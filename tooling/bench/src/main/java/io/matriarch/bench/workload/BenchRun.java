@@ -12,24 +12,15 @@ import io.matriarch.harness.load.LoadResult;
 import io.matriarch.harness.load.Outage;
 import io.matriarch.harness.load.OutageProbe;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Runs the rounds of a benchmark. In each round, each implementation runs all workloads with new directories and processes. The order
- * alternates, so that neither implementation always gets the warmer machine.
- */
-public final class BenchRun {
+/** Runs the workloads once against new servers of one implementation. */
+final class BenchRun {
     private static final Duration START_BOUND = Duration.ofSeconds(60);
     private static final Duration OUTAGE_BOUND = Duration.ofSeconds(60);
     private static final int PROBES_PER_SERVER = 2;
@@ -37,51 +28,14 @@ public final class BenchRun {
     static final int FIRST_WARM_UP_FACTOR = 5;
 
     private final BenchSettings settings;
-    private final Consumer<String> progress;
-    private final List<Measurement> measurements = new ArrayList<>();
-    private final List<String> failures = new ArrayList<>();
+    private final Consumer<Measurement> results;
 
-    /**
-     * Creates a benchmark run.
-     * @param progress receives one line per step
-     */
-    public BenchRun(BenchSettings settings, Consumer<String> progress) {
+    BenchRun(BenchSettings settings, Consumer<Measurement> results) {
         this.settings = settings;
-        this.progress = progress;
+        this.results = results;
     }
 
-    /** Runs all rounds. A failed round is recorded in {@link #failures()}, and the remaining rounds continue. */
-    public List<Measurement> run() {
-        for (int round = 1; round <= settings.rounds(); round++) {
-            List<Flavor> order = new ArrayList<>(settings.flavors());
-            if (round % 2 == 0) {
-                Collections.reverse(order);
-            }
-            for (Flavor flavor : order) {
-                String name = "round " + round + "/" + settings.rounds() + ", " + flavor.label();
-                progress.accept(name);
-                Path directory = settings.directory()
-                        .resolve("round-" + round + "-" + flavor.name().toLowerCase(Locale.ROOT));
-                try {
-                    round(flavor, directory);
-                } catch (IOException | IllegalStateException e) {
-                    failures.add(name + ": " + e.getMessage());
-                    progress.accept("  failed: " + e.getMessage());
-                }
-                if (!settings.isDataKept()) {
-                    delete(directory);
-                }
-            }
-        }
-        return List.copyOf(measurements);
-    }
-
-    /** Returns the failed rounds with their errors. */
-    public List<String> failures() {
-        return List.copyOf(failures);
-    }
-
-    private void round(Flavor flavor, Path directory) throws IOException {
+    void run(Flavor flavor, Path directory) throws IOException {
         EnsembleOptions options = EnsembleOptions.of(directory, flavor, settings.servers())
                 .withHeapMegabytes(settings.heapMegabytes())
                 .withApacheLogLevel("WARN");
@@ -258,8 +212,7 @@ public final class BenchRun {
 
     private void add(Measurement measurement) {
         if (isWanted(measurement.workload())) {
-            measurements.add(measurement);
-            progress.accept("  " + Report.line(measurement));
+            results.accept(measurement);
         }
     }
 
@@ -280,15 +233,5 @@ public final class BenchRun {
 
     private static double millis(Duration duration) {
         return duration.toNanos() / 1e6;
-    }
-
-    private static void delete(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete " + directory, e);
-        }
     }
 }

@@ -11,7 +11,7 @@ import io.matriarch.harness.ensemble.Flavor;
  * @param serverCpus average number of CPUs used by all servers together
  * @param errors number of failed requests; 0 in a valid run
  */
-public record Measurement(
+record Measurement(
         Workload workload,
         Flavor flavor,
         double value,

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Formats the results of a run as a table and as JSON (docs/performance.md). */
-public final class Report {
+final class Report {
     private static final int SCHEMA = 1;
     private static final Table TABLE = new Table()
             .left("median [min..max]", 21)
@@ -36,7 +36,7 @@ public final class Report {
     private final List<Measurement> measurements;
     private final List<String> failures;
 
-    public Report(
+    Report(
             BenchSettings settings,
             Machine machine,
             Instant started,
@@ -70,7 +70,7 @@ public final class Report {
     }
 
     /** Returns the table of medians, ranges, ratios and latencies. */
-    public String table() {
+    String table() {
         StringBuilder text = new StringBuilder();
         text.append(String.format(
                 Locale.ROOT,
@@ -105,7 +105,7 @@ public final class Report {
     }
 
     /** Writes the results as JSON. */
-    public void writeJson(Path file) throws IOException {
+    void writeJson(Path file) throws IOException {
         ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
         Files.writeString(file, mapper.writeValueAsString(json()) + System.lineSeparator());
     }
