@@ -10,7 +10,6 @@ import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
-import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.CycleLoad;
 import io.matriarch.harness.load.ShortSession;
 import java.io.IOException;
@@ -107,11 +106,7 @@ public final class KillsCommand implements Callable<Integer> {
             EnsembleOptions options =
                     EnsembleOptions.of(turn.directory(), turn.subject(), 3).withApacheLogLevel("WARN");
             try (EnsembleProcess servers = EnsembleProcess.start(options)) {
-                new CycleLoad(
-                                servers.servers().stream()
-                                        .map(ServerProcess::clientAddress)
-                                        .toList(),
-                                ShortSession::use)
+                new CycleLoad(servers.clientAddresses(), ShortSession::use)
                         .run(Duration.ofMillis(warmUpMillis), Duration.ZERO);
                 measure(turn.subject(), servers.connectString(), out);
             }

@@ -4,7 +4,6 @@ import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,16 +29,10 @@ final class ProcessFailoverBenchmark {
     static ProcessFailoverBenchmark inJava(String label, String library, String servers, String path) {
         return new ProcessFailoverBenchmark(
                 label,
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-Dslf4j.internal.verbosity=ERROR",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        KillableCandidate.class.getName(),
-                        library,
-                        servers,
-                        path));
+                ChildProcesses.javaCommand(
+                        List.of("-Xmx64m", "-Dslf4j.internal.verbosity=ERROR"),
+                        KillableCandidate.class,
+                        List.of(library, servers, path)));
     }
 
     String label() {

@@ -6,11 +6,9 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.OutageProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -30,15 +28,9 @@ record ElectionRun(long startLeaders, long failoverLeaders, double failoverMilli
     private static final Pattern DECLARATION = Pattern.compile(" is elected, in round |LEADING - LEADER ELECTION TOOK");
 
     static ElectionRun measure(EnsembleOptions options) throws IOException, InterruptedException {
-        try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
-            ensemble.startAll();
-            ensemble.awaitServing(BOUND);
+        try (EnsembleProcess ensemble = EnsembleProcess.start(options, BOUND)) {
             ServerProcess leader = ensemble.leader();
-            List<InetSocketAddress> others = ensemble.servers().stream()
-                    .filter(server -> server != leader)
-                    .map(ServerProcess::clientAddress)
-                    .toList();
-            try (OutageProbe probe = new OutageProbe(null, others, 1)) {
+            try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), 1)) {
                 probe.connect(BOUND);
                 Thread.sleep(IDLE.toMillis());
                 long atStart = declarations(ensemble);
@@ -48,7 +40,7 @@ record ElectionRun(long startLeaders, long failoverLeaders, double failoverMilli
                 Thread.sleep(LOG_DELAY.toMillis());
                 return new ElectionRun(atStart, declarations(ensemble) - atStart, outage.toNanos() / 1e6);
             } catch (IOException e) {
-                throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+                throw ensemble.withLogTails(e);
             }
         }
     }

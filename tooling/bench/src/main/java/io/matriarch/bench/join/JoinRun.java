@@ -41,7 +41,7 @@ record JoinRun(Duration join, Histogram before, Histogram during, Duration leade
                 writers.warmUp(WARM_UP);
                 return join(ensemble.leader(), ensemble.server(1), writers);
             } catch (IOException e) {
-                throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+                throw ensemble.withLogTails(e);
             }
         }
     }

@@ -109,11 +109,7 @@ public final class ReconnectCommand implements Callable<Integer> {
         List<ReconnectLoad.Result> returns = new ArrayList<>();
         List<Double> cpuMillis = new ArrayList<>();
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
-                ReconnectLoad clients = new ReconnectLoad(
-                        ensemble.servers().stream()
-                                .map(ServerProcess::clientAddress)
-                                .toList(),
-                        size)) {
+                ReconnectLoad clients = new ReconnectLoad(ensemble.clientAddresses(), size)) {
             clients.arrive(BOUND);
             for (int i = 0; i < rounds; i++) {
                 clients.leave();
@@ -121,9 +117,9 @@ public final class ReconnectCommand implements Callable<Integer> {
                 ensemble.servers().forEach(ServerProcess::kill);
                 ensemble.startAll();
                 ensemble.awaitServing(BOUND);
-                double before = cpuMillis(ensemble);
+                Duration cpuBefore = ensemble.cpuTime();
                 returns.add(clients.comeBack(BOUND));
-                cpuMillis.add((cpuMillis(ensemble) - before) / size);
+                cpuMillis.add(ensemble.cpuTime().minus(cpuBefore).toNanos() / 1e6 / size);
             }
         }
         double all = Statistics.of(
@@ -147,12 +143,5 @@ public final class ReconnectCommand implements Callable<Integer> {
                 lost));
         out.flush();
         return lost;
-    }
-
-    /** Returns the total CPU time of all servers, which other load on the machine barely affects. */
-    private static double cpuMillis(EnsembleProcess ensemble) {
-        return ensemble.servers().stream()
-                .mapToDouble(server -> server.cpuTime().toNanos() / 1e6)
-                .sum();
     }
 }

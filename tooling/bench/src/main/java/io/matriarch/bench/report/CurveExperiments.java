@@ -51,9 +51,8 @@ final class CurveExperiments {
 
     private static void clients(ExperimentContext site, int clients) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm first = new Swarm(
-                        ExperimentContext.addresses(ensemble.servers()), 1, LoadExperiments.BIG_BUFFER_BYTES);
-                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), clients)) {
+                Swarm first = new Swarm(ensemble.clientAddresses(), 1, LoadExperiments.BIG_BUFFER_BYTES);
+                Swarm swarm = new Swarm(ensemble.clientAddresses(), clients)) {
             RequestGenerator writes = LoadExperiments.prepare(first, 10);
             first.load(writes, 64, site.time(2), Duration.ZERO);
             swarm.serve(writes, 1, ExperimentContext.BOUND);
@@ -70,7 +69,7 @@ final class CurveExperiments {
 
     private static void valueSize(ExperimentContext site, int bytes) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 8, bytes + 4096)) {
+                Swarm swarm = new Swarm(ensemble.clientAddresses(), 8, bytes + 4096)) {
             swarm.serve(RequestGenerator.create("/value", 0), 1, ExperimentContext.BOUND);
             RequestGenerator writes = RequestGenerator.write("/value", bytes);
             site.addRate(
@@ -82,8 +81,7 @@ final class CurveExperiments {
 
     private static void servers(ExperimentContext site, int servers) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(servers, CURVE_HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(
-                        ExperimentContext.addresses(ensemble.servers()), 16, LoadExperiments.BIG_BUFFER_BYTES)) {
+                Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, LoadExperiments.BIG_BUFFER_BYTES)) {
             RequestGenerator writes = LoadExperiments.prepare(swarm, 10);
             site.addRate(
                     ReportMetric.CURVE_SERVERS,

@@ -5,12 +5,10 @@ import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
-import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.load.LoadResult;
 import io.matriarch.harness.load.RequestGenerator;
 import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,15 +61,7 @@ final class ExperimentContext {
 
     /** Starts an ensemble and waits until it is serving. The timeout is long, to allow for a busy machine. */
     EnsembleProcess start(EnsembleOptions options) {
-        EnsembleProcess ensemble = EnsembleProcess.create(options);
-        try {
-            ensemble.startAll();
-            ensemble.awaitServing(BOUND);
-            return ensemble;
-        } catch (RuntimeException e) {
-            ensemble.close();
-            throw e;
-        }
+        return EnsembleProcess.start(options, BOUND);
     }
 
     void add(ReportMetric figure, double value) {
@@ -111,12 +101,6 @@ final class ExperimentContext {
     }
 
     static double cpuMicros(EnsembleProcess ensemble) {
-        return ensemble.running().stream()
-                .mapToDouble(server -> server.cpuTime().toNanos() / 1e3)
-                .sum();
-    }
-
-    static List<InetSocketAddress> addresses(List<ServerProcess> servers) {
-        return servers.stream().map(ServerProcess::clientAddress).toList();
+        return ensemble.cpuTime().toNanos() / 1e3;
     }
 }

@@ -46,7 +46,7 @@ final class LoadExperiments {
 
     private static void firstWrites(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = EnsembleProcess.create(site.options(3, HEAP_MEGABYTES))) {
-            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(ensemble.servers()), 1)) {
+            try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
                 Outage outage = probe.measure(ensemble::startAll, ExperimentContext.BOUND);
                 site.add(ReportMetric.COLD_START, millis(outage.ofServing()));
             }
@@ -61,7 +61,7 @@ final class LoadExperiments {
 
     private static void youngLoad(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+                Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
             RequestGenerator writes = prepare(swarm, 10);
             double before = ExperimentContext.cpuMicros(ensemble);
             LoadResult result = swarm.load(writes, 64, Duration.ZERO, site.time(3));
@@ -75,8 +75,8 @@ final class LoadExperiments {
     private static void youngSessions(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
             double before = ExperimentContext.cpuMicros(ensemble);
-            LoadResult result = new CycleLoad(ExperimentContext.addresses(ensemble.servers()), ShortSession::use)
-                    .run(Duration.ZERO, site.time(3));
+            LoadResult result =
+                    new CycleLoad(ensemble.clientAddresses(), ShortSession::use).run(Duration.ZERO, site.time(3));
             site.addRate(
                     ReportMetric.YOUNG_SESSIONS,
                     0,
@@ -86,7 +86,7 @@ final class LoadExperiments {
 
     private static void warm(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
-            List<InetSocketAddress> addresses = ExperimentContext.addresses(ensemble.servers());
+            List<InetSocketAddress> addresses = ensemble.clientAddresses();
             try (Swarm swarm = new Swarm(addresses, 16, BIG_BUFFER_BYTES)) {
                 RequestGenerator writes = prepare(swarm, 10);
                 swarm.load(writes, 64, site.time(4), Duration.ZERO);
@@ -131,7 +131,7 @@ final class LoadExperiments {
 
     private static void kill(ExperimentContext site, int servers, ReportMetric figure) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(servers, SMALL_HEAP_MEGABYTES))) {
-            try (Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+            try (Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
                 swarm.load(prepare(swarm, 10), 64, site.time(4), Duration.ZERO);
             }
             kills(site, ensemble, figure);
@@ -142,9 +142,7 @@ final class LoadExperiments {
             throws IOException {
         for (int i = 0; i < KILLS; i++) {
             ServerProcess leader = ensemble.leader();
-            List<ServerProcess> others =
-                    ensemble.servers().stream().filter(s -> s != leader).toList();
-            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(others), 2)) {
+            try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), 2)) {
                 probe.connect(ExperimentContext.BOUND);
                 site.add(
                         figure,
@@ -154,7 +152,7 @@ final class LoadExperiments {
             leader.kill();
             leader.start();
             ensemble.awaitServing(ExperimentContext.BOUND);
-            try (Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+            try (Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
                 // Warm up the server that was just restarted, because production servers have run for longer.
                 swarm.load(question(10), 16, site.time(1), Duration.ZERO);
             }

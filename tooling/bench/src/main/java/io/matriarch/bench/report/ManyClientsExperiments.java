@@ -33,8 +33,8 @@ final class ManyClientsExperiments {
     private static void manyClients(ExperimentContext site) throws IOException {
         RequestGenerator join = RequestGenerator.join("/clients");
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
-                Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), site.size(CLIENTS))) {
+                Swarm writer = new Swarm(ensemble.clientAddresses(), 1);
+                Swarm clients = new Swarm(ensemble.clientAddresses(), site.size(CLIENTS))) {
             writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
             double before = ExperimentContext.cpuMicros(ensemble);
             double opened = clients.serve(join, 2, ExperimentContext.BOUND);
@@ -74,8 +74,8 @@ final class ManyClientsExperiments {
         int count = site.size(IDLE_SESSIONS);
         RequestGenerator nothing = RequestGenerator.watch("/");
         try (EnsembleProcess ensemble = touched(site);
-                Swarm first = new Swarm(ExperimentContext.addresses(ensemble.servers()), Math.max(1, count / 10));
-                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), count)) {
+                Swarm first = new Swarm(ensemble.clientAddresses(), Math.max(1, count / 10));
+                Swarm swarm = new Swarm(ensemble.clientAddresses(), count)) {
             // Exclude the one-time allocations caused by the first sessions.
             first.serve(nothing, 0, ExperimentContext.BOUND);
             becomeIdle();
@@ -104,10 +104,8 @@ final class ManyClientsExperiments {
     private static void watches(ExperimentContext site) throws IOException {
         int znodes = site.size(WATCHES) / WATCHERS;
         try (EnsembleProcess ensemble = touched(site);
-                Swarm writer = new Swarm(
-                        ExperimentContext.addresses(ensemble.servers()), 1, LoadExperiments.BIG_BUFFER_BYTES);
-                Swarm watchers = new Swarm(
-                        ExperimentContext.addresses(ensemble.servers()), WATCHERS, LoadExperiments.BIG_BUFFER_BYTES)) {
+                Swarm writer = new Swarm(ensemble.clientAddresses(), 1, LoadExperiments.BIG_BUFFER_BYTES);
+                Swarm watchers = new Swarm(ensemble.clientAddresses(), WATCHERS, LoadExperiments.BIG_BUFFER_BYTES)) {
             writer.serve(RequestGenerator.createEach("/watched"), 1, ExperimentContext.BOUND);
             writer.serve(
                     RequestGenerator.createChildren("/watched", MULTI, 0), znodes / MULTI, ExperimentContext.BOUND);
@@ -126,8 +124,8 @@ final class ManyClientsExperiments {
     /** Measures one point of the curve: the time to notify this number of watchers. */
     static void watchersCurve(ExperimentContext site, int watchers) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
-                Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), watchers)) {
+                Swarm writer = new Swarm(ensemble.clientAddresses(), 1);
+                Swarm clients = new Swarm(ensemble.clientAddresses(), watchers)) {
             writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
             writer.load(RequestGenerator.write("/clients", 0), 1, site.time(2), Duration.ZERO);
             for (int change = 1; change <= CHANGES; change++) {

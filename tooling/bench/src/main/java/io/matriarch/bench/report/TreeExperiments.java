@@ -84,8 +84,7 @@ final class TreeExperiments {
         try (EnsembleProcess ensemble = site.start(site.options(1, heapMegabytes))) {
             ServerProcess server = ensemble.server(1);
             LiveMemory before = LiveMemory.of(server);
-            try (Swarm writers = new Swarm(
-                    ExperimentContext.addresses(ensemble.servers()), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
+            try (Swarm writers = new Swarm(ensemble.clientAddresses(), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
                 writers.serve(filling.top(), 1, ExperimentContext.BOUND);
                 writers.serve(filling.znodes(), rounds, ExperimentContext.BOUND);
             }
@@ -104,7 +103,7 @@ final class TreeExperiments {
             }
 
             server.kill();
-            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(ensemble.servers()), 1)) {
+            try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
                 Duration restart =
                         probe.measure(server::start, ExperimentContext.BOUND).ofServing();
                 site.add(shown.restart(), shown.at(), LoadExperiments.millis(restart), 0);

@@ -41,19 +41,16 @@ final class CandidateProcessHandle extends CandidateHost {
     @Override
     void start() {
         Path errors = settings.directory().resolve(name() + ".log");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                CandidateProcess.class.getName(),
-                connectString(),
-                Soak.PATH,
-                name(),
-                Integer.toString(candidates),
-                Integer.toString(settings.timeoutMillis()),
-                Boolean.toString(settings.ignoresLeases())));
+        List<String> command = ChildProcesses.javaCommand(
+                jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()),
+                CandidateProcess.class,
+                List.of(
+                        connectString(),
+                        Soak.PATH,
+                        name(),
+                        Integer.toString(candidates),
+                        Integer.toString(settings.timeoutMillis()),
+                        Boolean.toString(settings.ignoresLeases())));
         try {
             Process started = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))

@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ record Calibration(
     }
 
     private static List<String> probe(EmulatedHosts hosts, int sid, List<String> arguments) {
-        return Programs.concat(hosts.wrapper(sid), Programs.java(FLAGS, CalibrationProbe.class, arguments));
+        return Programs.concat(
+                hosts.wrapper(sid), ChildProcesses.javaCommand(FLAGS, CalibrationProbe.class, arguments));
     }
 
     @Override

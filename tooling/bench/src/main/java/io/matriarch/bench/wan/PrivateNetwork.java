@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ public final class PrivateNetwork {
                 flags.add("-D" + name + "=" + System.getProperty(name));
             }
         }
-        Process process = new ProcessBuilder(Programs.concat(unshare(), Programs.java(flags, main, arguments)))
+        Process process = new ProcessBuilder(
+                        Programs.concat(unshare(), ChildProcesses.javaCommand(flags, main, arguments)))
                 .inheritIO()
                 .start();
         // SIGTERM, unlike SIGKILL, lets that JVM stop its servers.

@@ -28,16 +28,6 @@ final class Programs {
         return program;
     }
 
-    /** Returns the command that runs a class of this JVM's class path in another JVM. */
-    static List<String> java(List<String> flags, Class<?> main, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-        command.addAll(arguments);
-        return command;
-    }
-
     static List<String> concat(List<String> wrapper, List<String> command) {
         List<String> all = new ArrayList<>(wrapper);
         all.addAll(command);

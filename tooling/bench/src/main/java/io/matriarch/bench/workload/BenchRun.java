@@ -12,7 +12,6 @@ import io.matriarch.harness.load.LoadResult;
 import io.matriarch.harness.load.Outage;
 import io.matriarch.harness.load.OutageProbe;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,11 +80,11 @@ final class BenchRun {
     }
 
     private void coldStart(Flavor flavor, EnsembleProcess ensemble) throws IOException {
-        try (OutageProbe probe = new OutageProbe(null, addresses(ensemble.servers()), 1)) {
+        try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
             Outage outage = probe.measure(ensemble::startAll, START_BOUND);
             add(Measurement.ofMillis(Workload.COLD_START, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+            throw ensemble.withLogTails(e);
         }
     }
 
@@ -112,7 +111,7 @@ final class BenchRun {
 
     private void throughput(Flavor flavor, EnsembleProcess ensemble, List<Workload> workloads) throws IOException {
         try (LoadClient client = new LoadClient(
-                addresses(ensemble.servers()),
+                ensemble.clientAddresses(),
                 settings.connectionsPerServer(),
                 ZNODES_PER_CONNECTION,
                 settings.payloadBytes())) {
@@ -135,7 +134,7 @@ final class BenchRun {
         if (workload != Workload.TOP_OVERHEAD) {
             measure(flavor, ensemble, workload, requests);
         } else if (flavor == Flavor.MATRIARCH) {
-            measure(flavor, ensemble, workload, () -> ContinuousTop.during(addresses(ensemble.servers()), requests));
+            measure(flavor, ensemble, workload, () -> ContinuousTop.during(ensemble.clientAddresses(), requests));
         }
     }
 
@@ -146,9 +145,9 @@ final class BenchRun {
 
     void measure(Flavor flavor, EnsembleProcess ensemble, Workload workload, Activity activity) throws IOException {
         long startNanos = System.nanoTime();
-        double cpuSecondsBefore = cpuSeconds(ensemble);
+        Duration cpuBefore = ensemble.cpuTime();
         LoadResult result = activity.run();
-        double serverCpus = (cpuSeconds(ensemble) - cpuSecondsBefore) / ((System.nanoTime() - startNanos) / 1e9);
+        double serverCpus = (double) ensemble.cpuTime().minus(cpuBefore).toNanos() / (System.nanoTime() - startNanos);
         add(new Measurement(
                 workload,
                 flavor,
@@ -162,15 +161,14 @@ final class BenchRun {
 
     private void failover(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
-        List<ServerProcess> others =
-                ensemble.servers().stream().filter(server -> server != leader).toList();
-        try (OutageProbe probe = new OutageProbe(leader.clientAddress(), addresses(others), PROBES_PER_SERVER)) {
+        try (OutageProbe probe =
+                new OutageProbe(leader.clientAddress(), ensemble.clientAddressesExcept(leader), PROBES_PER_SERVER)) {
             probe.connect(OUTAGE_BOUND);
             Outage outage = probe.measure(leader::signalKill, OUTAGE_BOUND);
             add(Measurement.ofMillis(Workload.FAILOVER, flavor, millis(outage.ofServing())));
             add(Measurement.ofMillis(Workload.FAILOVER_MOVED, flavor, millis(outage.ofMoving())));
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+            throw ensemble.withLogTails(e);
         }
         leader.kill();
         leader.start();
@@ -180,7 +178,7 @@ final class BenchRun {
     /** Runs before the load tests, so that the first transfer of a round runs on cold code, like an operator's first transfer. */
     private void handOvers(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         try (LoadClient client =
-                new LoadClient(addresses(ensemble.servers()), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
+                new LoadClient(ensemble.clientAddresses(), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
             client.run(new Load(Load.Kind.WRITE, 1), LeadershipTransferRun.FIRST_WARM_UP, Duration.ZERO);
             for (int i = 0; i < settings.handOvers(); i++) {
                 LeadershipTransferRun handOver = new LeadershipTransferRun(ensemble, client);
@@ -188,21 +186,19 @@ final class BenchRun {
                 add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavor, handOver.slowestCalmWriteMillis()));
             }
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+            throw ensemble.withLogTails(e);
         }
     }
 
     /** Runs only once per round, because ZooKeeper needs syncLimit ticks to detect a silent leader. */
     private void silence(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
-        List<ServerProcess> others =
-                ensemble.servers().stream().filter(server -> server != leader).toList();
-        try (OutageProbe probe = new OutageProbe(null, addresses(others), PROBES_PER_SERVER)) {
+        try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), PROBES_PER_SERVER)) {
             probe.connect(OUTAGE_BOUND);
             Outage outage = probe.measure(leader::pause, OUTAGE_BOUND);
             add(Measurement.ofMillis(Workload.SILENCE, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
+            throw ensemble.withLogTails(e);
         } finally {
             leader.kill();
         }
@@ -218,17 +214,6 @@ final class BenchRun {
 
     private boolean isWanted(Workload workload) {
         return settings.workloads().contains(workload);
-    }
-
-    private static List<InetSocketAddress> addresses(List<ServerProcess> servers) {
-        return servers.stream().map(ServerProcess::clientAddress).toList();
-    }
-
-    private static double cpuSeconds(EnsembleProcess ensemble) {
-        return ensemble.running().stream()
-                        .mapToLong(server -> server.cpuTime().toNanos())
-                        .sum()
-                / 1e9;
     }
 
     private static double millis(Duration duration) {

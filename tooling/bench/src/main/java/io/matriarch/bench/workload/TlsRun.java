@@ -3,7 +3,6 @@ package io.matriarch.bench.workload;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
-import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.load.HandshakeLoad;
 import io.matriarch.harness.load.LoadClient;
@@ -33,9 +32,7 @@ final class TlsRun {
         Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client"));
         EnsembleOptions both = certificates.withKey(options, key).withSetting("client.portUnification", "true");
         try (EnsembleProcess ensemble = EnsembleProcess.start(both)) {
-            List<InetSocketAddress> servers = ensemble.servers().stream()
-                    .map(ServerProcess::clientAddress)
-                    .toList();
+            List<InetSocketAddress> servers = ensemble.clientAddresses();
             for (boolean isSecure : List.of(false, true)) {
                 List<Workload> loads = settings.workloads().stream()
                         .filter(w -> w.isSecure() == isSecure && w.load(1).isPresent())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ class EmulatedHostsTest {
             unshare = abort("this machine cannot emulate a network: " + unsupported.getMessage());
         }
         List<String> flags = List.of("-D" + PrivateNetwork.ENTERED + "=true", "-XX:TieredStopAtLevel=1");
-        List<String> java = Programs.java(flags, Inside.class, List.of(directory.toString()));
+        List<String> java = ChildProcesses.javaCommand(flags, Inside.class, List.of(directory.toString()));
         assertThat(Programs.run(Programs.concat(unshare, java), "")).contains("RTT");
     }
 

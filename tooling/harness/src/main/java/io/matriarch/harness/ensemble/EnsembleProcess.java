@@ -83,10 +83,15 @@ public final class EnsembleProcess implements AutoCloseable {
 
     /** Creates and starts all servers, and waits until all are serving. */
     public static EnsembleProcess start(EnsembleOptions options) {
+        return start(options, Duration.ofSeconds(30));
+    }
+
+    /** Like {@link #start(EnsembleOptions)}, with another timeout. */
+    public static EnsembleProcess start(EnsembleOptions options, Duration timeout) {
         EnsembleProcess ensemble = create(options);
         try {
             ensemble.startAll();
-            ensemble.awaitServing(Duration.ofSeconds(30));
+            ensemble.awaitServing(timeout);
             return ensemble;
         } catch (RuntimeException e) {
             ensemble.close();
@@ -158,6 +163,24 @@ public final class EnsembleProcess implements AutoCloseable {
         return withStatus(ServerStatus::isFollower, "no server is a follower");
     }
 
+    /** Returns the client addresses of all servers. */
+    public List<InetSocketAddress> clientAddresses() {
+        return servers.stream().map(ServerProcess::clientAddress).toList();
+    }
+
+    /** Returns the client addresses of all other servers. */
+    public List<InetSocketAddress> clientAddressesExcept(ServerProcess excluded) {
+        return servers.stream()
+                .filter(server -> server != excluded)
+                .map(ServerProcess::clientAddress)
+                .toList();
+    }
+
+    /** Returns the total CPU time of the running servers, which other load on the machine barely affects. */
+    public Duration cpuTime() {
+        return running().stream().map(ServerProcess::cpuTime).reduce(Duration.ZERO, Duration::plus);
+    }
+
     /** Returns the ZooKeeper connect string for all servers. */
     public String connectString() {
         return connectString(servers);
@@ -171,6 +194,11 @@ public final class EnsembleProcess implements AutoCloseable {
     /** Returns the last lines of each server's log. */
     public String logTails() {
         return servers.stream().map(server -> server + ", " + server.logTail()).collect(Collectors.joining("\n"));
+    }
+
+    /** Wraps a client's error in one whose message includes the log tails. */
+    public IOException withLogTails(IOException cause) {
+        return new IOException(cause.getMessage() + "\n" + logTails(), cause);
     }
 
     /** Kills every process that still runs. */
