@@ -7,6 +7,7 @@ import io.matriarch.cli.archive.RestorableRange;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Zxid;
@@ -38,7 +39,7 @@ final class BackupReport {
         this.out = out;
         this.err = err;
         this.isJson = isJson;
-        this.progress = new Progress(err, Boolean.getBoolean("matriarch.terminal") && !isJson);
+        this.progress = new ProgressLine(err, Boolean.getBoolean("matriarch.terminal") && !isJson);
     }
 
     Progress progress() {

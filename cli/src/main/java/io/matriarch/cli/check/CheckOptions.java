@@ -4,6 +4,7 @@ import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -59,6 +60,6 @@ public final class CheckOptions {
 
     /** Returns a progress display on standard error. */
     public Progress progress() {
-        return new Progress(spec.commandLine().getErr(), AnsiStyle.isTerminal());
+        return new ProgressLine(spec.commandLine().getErr(), AnsiStyle.isTerminal());
     }
 }

@@ -2,7 +2,7 @@ package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
@@ -168,7 +168,7 @@ public final class CheckText {
 
     /** Prints an indented, wrapped sentence under a heading. */
     public void sentence(String text) {
-        List<String> lines = Wrapping.of(text, width - 2 * INDENT.length());
+        List<String> lines = WordWrap.of(text, width - 2 * INDENT.length());
         for (int i = 0; i < lines.size(); i++) {
             out.println(INDENT.repeat(i == 0 ? 1 : 2) + lines.get(i));
         }
@@ -185,7 +185,7 @@ public final class CheckText {
                 Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
         if (INDENT.length() + head.length() < column && column + longestWord <= width) {
             String before = INDENT + head + " ".repeat(column - INDENT.length() - head.length());
-            Wrapping.withPrefix(before, text, width).forEach(out::println);
+            WordWrap.withPrefix(before, text, width).forEach(out::println);
         } else {
             out.println(INDENT + head);
             wrapped(INDENT.repeat(3), text);
@@ -194,7 +194,7 @@ public final class CheckText {
 
     /** Prints {@code text} wrapped to the terminal width, with {@code indent} before each line. */
     public void wrapped(String indent, String text) {
-        Wrapping.of(text, width - indent.length()).forEach(line -> out.println(indent + line));
+        WordWrap.of(text, width - indent.length()).forEach(line -> out.println(indent + line));
     }
 
     private static String settingOf(ConfigLine line) {

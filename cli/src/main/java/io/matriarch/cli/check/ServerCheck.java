@@ -2,6 +2,7 @@ package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ClientTlsSettings;
@@ -54,7 +55,7 @@ public record ServerCheck(
                 ConfigSource.of(zooCfg),
                 ServerHeap.ofThisProcess(),
                 ClientLoad.UNKNOWN,
-                new Progress(new PrintWriter(Writer.nullWriter()), false));
+                new ProgressLine(new PrintWriter(Writer.nullWriter()), false));
     }
 
     /** Checks a server with this configuration, heap and load. */

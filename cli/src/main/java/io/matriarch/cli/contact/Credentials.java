@@ -1,6 +1,5 @@
 package io.matriarch.cli.contact;
 
-import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param secret the scheme's secret; {@code user:password} for {@code digest}
  */
 public record Credentials(String scheme, Bytes secret) {
+    /** The character that the JVM substitutes for bytes that it cannot decode. */
+    private static final char REPLACEMENT = 0xfffd;
+
     /**
      * Parses {@code SCHEME:SOURCE}, where the source is an environment variable or a file that contains the secret. A literal secret is
      * rejected because other users can see command lines.
@@ -65,7 +67,7 @@ public record Credentials(String scheme, Bytes secret) {
     public static @Nullable String secretIn(String source, Map<String, String> environment) {
         String variable = environment.get(source);
         if (variable != null) {
-            if (variable.indexOf(ArgumentEncoding.REPLACEMENT) >= 0) {
+            if (variable.indexOf(REPLACEMENT) >= 0) {
                 throw new IllegalArgumentException("the variable " + source
                         + " has bytes that are invalid in this locale: store the secret in a UTF-8 file");
             }

@@ -2,7 +2,7 @@ package io.matriarch.cli.demo;
 
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -65,14 +65,14 @@ final class TextNarrator implements Narrator {
     }
 
     private void say(String text) {
-        Wrapping.of(text, width).forEach(out::println);
+        WordWrap.of(text, width).forEach(out::println);
     }
 
     private void line(long nanos, AnsiStyle actorInk, String actor, AnsiStyle textInk, String text) {
         String time = String.format(Locale.ROOT, "%7.3f s", nanos / 1e9);
         String padded = actor + " ".repeat(Math.max(0, ACTOR_WIDTH - actor.length()));
         String prefix = ink(AnsiStyle.FAINT, time) + "  " + ink(actorInk, padded) + " ";
-        for (String part : Wrapping.of(text, width - TEXT_COLUMN)) {
+        for (String part : WordWrap.of(text, width - TEXT_COLUMN)) {
             out.println(prefix + ink(textInk, part));
             prefix = " ".repeat(TEXT_COLUMN);
         }
@@ -95,7 +95,7 @@ final class TextNarrator implements Narrator {
                 "candidate failover",
                 s.handoverMillis(),
                 s.newLeadingCandidate() + " takes over from " + s.oldLeadingCandidate());
-        Wrapping.withPrefix(
+        WordWrap.withPrefix(
                         "  ",
                         s.sessionsKept() + " of " + s.sessionsKept() + " sessions survived. The restarted server has"
                                 + " all " + s.znodes()

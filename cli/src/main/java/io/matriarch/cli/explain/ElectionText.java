@@ -1,7 +1,6 @@
 package io.matriarch.cli.explain;
 
-import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.journal.JournalEntry;
 import io.matriarch.wire.ServerId;
@@ -13,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats an election as text that fits the terminal: a summary, the phases, the events and the votes. */
+/** Formats an election as lines of a given width: a summary, the phases, the events and the votes. */
 final class ElectionText {
     /** The maximum number of entries printed per list. The JSON output is complete. */
     static final int MAX_LINES = 60;
@@ -27,7 +26,7 @@ final class ElectionText {
     /** Clients that were waiting for a leader are expected to write within this time after the election. */
     private static final long SOON_MICROS = 1_000_000;
 
-    private final int width = Columns.ofTerminal();
+    private final int width;
     private final @Nullable Phase idle;
 
     private final Election election;
@@ -36,7 +35,8 @@ final class ElectionText {
     private final long zeroMicros;
     private final List<String> lines = new ArrayList<>();
 
-    private ElectionText(Election election) {
+    private ElectionText(Election election, int width) {
+        this.width = width;
         this.election = election;
         this.reasons = new Reasons(election);
         this.phases = new ArrayList<>(Phase.of(election));
@@ -56,8 +56,8 @@ final class ElectionText {
         return last.micros() > Math.max(SOON_MICROS, 2 * before) ? last : null;
     }
 
-    static List<String> of(Election election) {
-        ElectionText text = new ElectionText(election);
+    static List<String> of(Election election, int width) {
+        ElectionText text = new ElectionText(election, width);
         text.summary();
         if (!election.isJoinOnly() && !text.phases.isEmpty()) {
             text.phaseTable();
@@ -88,7 +88,7 @@ final class ElectionText {
     private void summary() {
         lines.add(title(election));
         if (!phases.isEmpty() && election.establishedMicros() != null && !election.isJoinOnly()) {
-            lines.addAll(Wrapping.withPrefix("  ", duration(), width));
+            lines.addAll(WordWrap.withPrefix("  ", duration(), width));
         }
         lines.add("");
         labelled("Trigger", String.join(" ", reasons.trigger()));
@@ -133,7 +133,7 @@ final class ElectionText {
     }
 
     private void labelled(String label, String text) {
-        lines.addAll(Wrapping.withPrefix(String.format(Locale.ROOT, "  %-" + LABEL_WIDTH + "s", label), text, width));
+        lines.addAll(WordWrap.withPrefix(String.format(Locale.ROOT, "  %-" + LABEL_WIDTH + "s", label), text, width));
     }
 
     private void phaseTable() {
@@ -167,7 +167,7 @@ final class ElectionText {
         moments.stream().limit(MAX_LINES).forEach(moment -> {
             String head = String.format(
                     Locale.ROOT, "  %9s  %-6d  ", Instants.offset(moment.micros() - zeroMicros), moment.sid());
-            lines.addAll(Wrapping.withPrefix(
+            lines.addAll(WordWrap.withPrefix(
                     head, String.valueOf(JournalEventText.of(moment.sid(), moment.event())), width));
         });
         more(moments.size());
@@ -232,7 +232,7 @@ final class ElectionText {
             String at, String sid, String what, String round, String epoch, String zxid, String leader, String why) {
         String head = String.format(
                 Locale.ROOT, "  %9s  %-6s %-10s %5s %5s %12s %3s  ", at, sid, what, round, epoch, zxid, leader);
-        return Wrapping.withPrefix(head, why, width).stream()
+        return WordWrap.withPrefix(head, why, width).stream()
                 .map(String::stripTrailing)
                 .toList();
     }

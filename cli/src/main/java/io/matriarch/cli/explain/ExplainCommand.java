@@ -5,7 +5,7 @@ import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -131,8 +131,8 @@ public final class ExplainCommand implements Callable<Integer> {
             } else {
                 out.print(separator);
                 WhyLeads.of(election)
-                        .ifPresent(why -> Wrapping.of(why, Columns.ofTerminal()).forEach(out::println));
-                ElectionText.of(election).forEach(out::println);
+                        .ifPresent(why -> WordWrap.of(why, Columns.ofTerminal()).forEach(out::println));
+                ElectionText.of(election, Columns.ofTerminal()).forEach(out::println);
                 separator = "\n";
             }
         }

@@ -1,6 +1,6 @@
 package io.matriarch.cli.explain;
 
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.journal.JournalEntry;
 import io.matriarch.wire.election.PeerState;
@@ -297,10 +297,10 @@ final class Timeline {
 
     private double notes(double top) {
         Reasons reasons = new Reasons(election);
-        List<String> notes = new ArrayList<>(Wrapping.of(String.join(" ", reasons.trigger()), NOTE_CHARS));
-        notes.addAll(Wrapping.of(reasons.quorumSentence() + " Wait: " + reasons.waitSentence(), NOTE_CHARS));
+        List<String> notes = new ArrayList<>(WordWrap.of(String.join(" ", reasons.trigger()), NOTE_CHARS));
+        notes.addAll(WordWrap.of(reasons.quorumSentence() + " Wait: " + reasons.waitSentence(), NOTE_CHARS));
         for (Reasons.Other other : reasons.others()) {
-            notes.addAll(Wrapping.of("Why not server " + other.sid() + ": " + other.reason() + ".", NOTE_CHARS));
+            notes.addAll(WordWrap.of("Why not server " + other.sid() + ": " + other.reason() + ".", NOTE_CHARS));
         }
         double y = top + 10;
         for (String note : notes) {

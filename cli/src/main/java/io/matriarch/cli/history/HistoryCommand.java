@@ -11,6 +11,7 @@ import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.history.SessionRecordFiles;
 import io.matriarch.server.internal.log.LogText;
@@ -178,7 +179,7 @@ public final class HistoryCommand implements Callable<Integer> {
         HistoryPrinter printer = isJson
                 ? new HistoryJson(out, showsDiff)
                 : new HistoryText(out, showsDiff, AnsiStyle.isWanted(), ZoneId.systemDefault());
-        Progress progress = new Progress(spec.commandLine().getErr(), AnsiStyle.isTerminal());
+        Progress progress = new ProgressLine(spec.commandLine().getErr(), AnsiStyle.isTerminal());
         HistoryScan first = new HistoryScan(query, clients, isSummary ? printer : HistoryPrinter.SILENT, out, progress);
         first.skip(isSummary ? Long.MAX_VALUE : 0);
         ArchiveException damage = null;

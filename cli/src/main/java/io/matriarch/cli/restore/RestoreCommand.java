@@ -15,7 +15,7 @@ import io.matriarch.cli.subtree.SubtreeException;
 import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.InterruptNotice;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
@@ -92,7 +92,7 @@ public final class RestoreCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         InterruptNotice notice = new InterruptNotice("matriarch restore", err);
         RestoreOutput output = new RestoreOutput(
-                spec.commandLine().getOut(), new Progress(err, AnsiStyle.isTerminal()), notice, options.isVerbose);
+                spec.commandLine().getOut(), new ProgressLine(err, AnsiStyle.isTerminal()), notice, options.isVerbose);
         String problem;
         try (notice) {
             if (options.endsWait) {

@@ -2,6 +2,7 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
+import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.cli.terminal.Wrapping;
 import java.util.List;
 import java.util.Locale;
@@ -112,7 +113,7 @@ final class ControlCommands {
             StringJoiner lines = new StringJoiner("\n");
             for (Verbs.Entry entry : Verbs.all()) {
                 String name = String.format(Locale.ROOT, "%-20s ", entry.name());
-                String entryLines = String.join("\n", Wrapping.withPrefix(name, entry.what(), Columns.ofTerminal()));
+                String entryLines = String.join("\n", WordWrap.withPrefix(name, entry.what(), Columns.ofTerminal()));
                 lines.add(screen.ink(AnsiStyle.BOLD, name) + entryLines.substring(name.length()));
             }
             lines.add(Wrapping.atTerminal(

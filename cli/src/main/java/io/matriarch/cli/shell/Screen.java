@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -81,7 +82,7 @@ final class Screen {
 
     /** Returns a progress line on standard error, which is silent in JSON mode. */
     Progress progress() {
-        return new Progress(isJson() ? new PrintWriter(Writer.nullWriter()) : err, style == Style.COLOURED);
+        return new ProgressLine(isJson() ? new PrintWriter(Writer.nullWriter()) : err, style == Style.COLOURED);
     }
 
     /** Prints a warning to standard error, also in JSON mode. */

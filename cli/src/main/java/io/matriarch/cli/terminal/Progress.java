@@ -1,45 +1,15 @@
 package io.matriarch.cli.terminal;
 
-import java.io.PrintWriter;
 import java.util.function.Supplier;
 
-/** Reports the progress of a long operation. Redraws one line on a terminal, and otherwise prints a line every five seconds. */
-public final class Progress {
-    private static final long REPORT_EVERY_NANOS = 5_000_000_000L;
-    private static final long REDRAW_EVERY_NANOS = 200_000_000L;
+/** Receives the progress of a long operation. */
+public interface Progress {
+    /** Discards all progress. */
+    Progress NONE = text -> {};
 
-    private final PrintWriter err;
-    private final boolean isTerminal;
-    private long lastShownNanos = System.nanoTime();
-    private boolean isLineDrawn;
+    /** Offers the current progress. Callers may do so very often, so the text is computed only if it is shown. */
+    void show(Supplier<String> text);
 
-    public Progress(PrintWriter err, boolean isTerminal) {
-        this.err = err;
-        this.isTerminal = isTerminal;
-    }
-
-    /** Shows the text if the reporting interval has passed. */
-    public void show(Supplier<String> text) {
-        long now = System.nanoTime();
-        if (now - lastShownNanos < (isTerminal ? REDRAW_EVERY_NANOS : REPORT_EVERY_NANOS)) {
-            return;
-        }
-        lastShownNanos = now;
-        if (isTerminal) {
-            err.print("\r\u001b[K" + text.get());
-            isLineDrawn = true;
-        } else {
-            err.println(text.get());
-        }
-        err.flush();
-    }
-
-    /** Erases the progress line before regular output is printed. */
-    public void clear() {
-        if (isLineDrawn) {
-            err.print("\r\u001b[K");
-            err.flush();
-            isLineDrawn = false;
-        }
-    }
+    /** Withdraws the last text, because regular output follows. */
+    default void clear() {}
 }

@@ -10,7 +10,7 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.disk.ApacheDirectory;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
@@ -375,7 +375,7 @@ class LimitChecksTest {
                 source,
                 new ServerHeap(heapBytes, "test"),
                 load,
-                new Progress(new PrintWriter(new StringWriter()), false));
+                new ProgressLine(new PrintWriter(new StringWriter()), false));
     }
 
     private Path zooCfg() throws IOException {

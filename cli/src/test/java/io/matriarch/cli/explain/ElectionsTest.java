@@ -153,7 +153,7 @@ class ElectionsTest {
 
         assertThat(election.participants()).extracting(ServerEpisode::sid).containsExactly(1L, 2L);
         assertThat(election.later()).extracting(ServerEpisode::sid).containsExactly(3L);
-        assertThat(ElectionText.of(election))
+        assertThat(ElectionText.of(election, 100))
                 .contains("  Later      server 3 joined at +905.00 ms, after looking for 5.00 ms.");
     }
 
@@ -168,7 +168,7 @@ class ElectionsTest {
                 new Diary(3, 0).starts(900).looks(901, 1, 7));
 
         assertThat(elections).hasSize(1);
-        assertThat(ElectionText.of(elections.get(0)))
+        assertThat(ElectionText.of(elections.get(0), 100))
                 .contains("  Later      server 3 has been looking since +900.00 ms and has not joined.");
     }
 
@@ -183,7 +183,7 @@ class ElectionsTest {
 
         assertThat(elections).hasSize(2);
         assertThat(elections.get(1).epoch()).isNull();
-        assertThat(ElectionText.of(elections.get(1)))
+        assertThat(ElectionText.of(elections.get(1), 100))
                 .contains(
                         "  Quorum     No journal shows a quorum for any vote.",
                         "  Wait       No decision was" + " reached.");
@@ -213,7 +213,7 @@ class ElectionsTest {
 
         assertThat(Phase.lastSignMicros(election)).isEqualTo(90_000);
         assertThat(Phase.of(election).get(0)).isEqualTo(new Phase(Phase.NOTICING, 90_000, 100_000));
-        assertThat(ElectionText.of(election).get(1))
+        assertThat(ElectionText.of(election, 100).get(1))
                 .isEqualTo("  no leader for 8.00 ms after detection, at most 18.0 ms in total");
     }
 
@@ -316,7 +316,7 @@ class ElectionsTest {
                                 .at(58, new TraceEvent.LeaderEstablished(3, new Zxid(9), 6)))
                 .get(1);
 
-        assertThat(ElectionText.of(election))
+        assertThat(ElectionText.of(election, 100))
                 .contains(
                         "  Quorum     No election: the previous leader transferred leadership to server 2.",
                         "  Others     server 1: it was not the target of the transfer.")

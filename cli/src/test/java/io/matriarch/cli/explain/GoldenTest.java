@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -30,8 +30,8 @@ class GoldenTest {
     void tellsTheStoryInAHundredColumns(String name) throws IOException {
         List<String> told = new ArrayList<>();
         for (Election election : Elections.in(RecordedJournals.journals(name))) {
-            told.addAll(Wrapping.of(WhyLeads.of(election).orElse("-"), 100));
-            told.addAll(ElectionText.of(election));
+            told.addAll(WordWrap.of(WhyLeads.of(election).orElse("-"), 100));
+            told.addAll(ElectionText.of(election, 100));
             told.add("");
         }
         Path expected = RecordedJournals.directory(name).resolve("expected.txt");
@@ -46,14 +46,10 @@ class GoldenTest {
     @ParameterizedTest
     @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
     void tellsItInEightyColumnsToo(String name) throws IOException {
-        System.setProperty("matriarch.columns", "80");
-        try {
-            for (Election election : Elections.in(RecordedJournals.journals(name))) {
-                assertThat(ElectionText.of(election))
-                        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
-            }
-        } finally {
-            System.clearProperty("matriarch.columns");
+
+        for (Election election : Elections.in(RecordedJournals.journals(name))) {
+            assertThat(ElectionText.of(election, 80))
+                    .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         }
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Acl;
@@ -31,7 +31,7 @@ class HistoryScanTest {
             new SessionClients(),
             new HistoryText(out, false, false, ZoneOffset.UTC),
             out,
-            new Progress(new PrintWriter(new StringWriter()), false));
+            new ProgressLine(new PrintWriter(new StringWriter()), false));
 
     /** Returns the output for one transaction. */
     private String apply(long session, int type, TxnBody body) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.archive.LimitedVolume;
 import io.matriarch.cli.terminal.InterruptNotice;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
@@ -45,7 +45,7 @@ class DataDirRestoreTest {
         new DataDirRestore(
                         volume,
                         home,
-                        new RestoreOutput(out, new Progress(out, false), new InterruptNotice("test", out), false))
+                        new RestoreOutput(out, new ProgressLine(out, false), new InterruptNotice("test", out), false))
                 .run(new DataTree(), 5);
         assertThat(volume.list(home + "/version-2"))
                 .containsExactly("acceptedEpoch", "currentEpoch", "ensembleId", "snapshot.500000000");

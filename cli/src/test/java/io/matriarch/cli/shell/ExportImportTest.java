@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.subtree.SubtreeException;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.IOException;
@@ -209,7 +209,7 @@ class ExportImportTest {
                     client,
                     new ImportFile(file, null, null, client.getClientConfig(), spool),
                     Importer.OnDifference.FAIL,
-                    new Progress(new PrintWriter(said), false));
+                    new ProgressLine(new PrintWriter(said), false));
             importer.apply(importer.plan());
         } finally {
             client.close();

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 class WidthTest {
     @Test
     void wrapping_breaksAtSpacesAndKeepsLongWordsWhole() {
-        assertThat(Wrapping.of("aa bb cc", 5)).containsExactly("aa bb", "cc");
-        assertThat(Wrapping.of("aaaaaaa bb", 5)).containsExactly("aaaaaaa", "bb");
-        assertThat(Wrapping.of("aa  bb", 4)).containsExactly("aa", "bb");
-        assertThat(Wrapping.of("", 5)).containsExactly("");
-        assertThat(Wrapping.withPrefix("x: ", "aa bb cc", 8)).containsExactly("x: aa bb", "   cc");
+        assertThat(WordWrap.of("aa bb cc", 5)).containsExactly("aa bb", "cc");
+        assertThat(WordWrap.of("aaaaaaa bb", 5)).containsExactly("aaaaaaa", "bb");
+        assertThat(WordWrap.of("aa  bb", 4)).containsExactly("aa", "bb");
+        assertThat(WordWrap.of("", 5)).containsExactly("");
+        assertThat(WordWrap.withPrefix("x: ", "aa bb cc", 8)).containsExactly("x: aa bb", "   cc");
     }
 
     @Test

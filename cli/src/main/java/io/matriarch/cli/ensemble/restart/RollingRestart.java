@@ -2,13 +2,12 @@ package io.matriarch.cli.ensemble.restart;
 
 import io.matriarch.cli.ensemble.discovery.EnsembleReport;
 import io.matriarch.cli.ensemble.discovery.ServerReport;
-import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.server.client.PeerAnswer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -22,7 +21,7 @@ final class RollingRestart {
     private static final String REFUSED = "refused: ";
 
     private final Operations around;
-    private final PrintWriter out;
+    private final Consumer<String> steps;
 
     /** The external operations that a rolling restart needs. */
     interface Operations {
@@ -39,34 +38,35 @@ final class RollingRestart {
         boolean await(int attempt) throws InterruptedException;
     }
 
-    RollingRestart(Operations around, PrintWriter out) {
+    /** {@code steps} receives a description of each step. */
+    RollingRestart(Operations around, Consumer<String> steps) {
         this.around = around;
-        this.out = out;
+        this.steps = steps;
     }
 
     /** Executes the plan. Returns false if the restart was aborted. */
     boolean run(RestartPlan plan) throws IOException, InterruptedException {
         for (long sid : plan.order()) {
             if (!restart(sid)) {
-                say("aborted: no more servers will be restarted");
+                steps.accept("aborted: no more servers will be restarted");
                 return false;
             }
         }
-        say("done: " + plan.order().size() + " servers were restarted");
+        steps.accept("done: " + plan.order().size() + " servers were restarted");
         return true;
     }
 
     private boolean restart(long sid) throws IOException, InterruptedException {
         EnsembleReport before = around.look();
         if (before.server(sid) != null && !isSafe(before, sid)) {
-            say("waiting until server " + sid + " is safe to stop: "
+            steps.accept("waiting until server " + sid + " is safe to stop: "
                     + SafeToStop.of(before, Objects.requireNonNull(before.server(sid)))
                             .reason());
             before = lookUntil(report -> isSafe(report, sid));
         }
         ServerReport server = before.server(sid);
         if (server == null || !isSafe(before, sid)) {
-            say("server " + sid + " is not safe to stop: "
+            steps.accept("server " + sid + " is not safe to stop: "
                     + (server == null
                             ? "it was not found"
                             : SafeToStop.of(before, server).reason()));
@@ -75,10 +75,10 @@ final class RollingRestart {
         if (server.isLeading()) {
             server = Objects.requireNonNullElse(handOver(before, server).server(sid), server);
         }
-        say("restarting server " + sid + " at " + server.address());
+        steps.accept("restarting server " + sid + " at " + server.address());
         int exit = around.restart(server);
         if (exit != 0) {
-            say("the restart of server " + sid + " failed with exit status " + exit);
+            steps.accept("the restart of server " + sid + " failed with exit status " + exit);
             return false;
         }
         return isBack(server);
@@ -103,13 +103,14 @@ final class RollingRestart {
                         .reversed())
                 .toList();
         if (successors.isEmpty() || leader.standing() == null) {
-            say(leader.name() + " cannot transfer leadership, which requires two Matriarch servers: clients will wait"
+            steps.accept(leader.name()
+                    + " cannot transfer leadership, which requires two Matriarch servers: clients will wait"
                     + " for an election");
             return before;
         }
         for (ServerReport next : successors) {
             String answer = around.handOver(leader, next);
-            say(leader.name() + " was asked to transfer leadership: " + answer);
+            steps.accept(leader.name() + " was asked to transfer leadership: " + answer);
             if (answer.startsWith(DONE)) {
                 return lookUntilHandedOver(leader);
             } else if (!answer.startsWith(REFUSED)) {
@@ -130,7 +131,8 @@ final class RollingRestart {
         EnsembleReport after = lookUntil(report -> isBackIn(report, before));
         if (isBackIn(after, before)) {
             ServerReport server = Objects.requireNonNull(after.server(sid));
-            say("server " + sid + " is serving again in epoch " + server.epoch() + " at zxid " + server.zxid());
+            steps.accept(
+                    "server " + sid + " is serving again in epoch " + server.epoch() + " at zxid " + server.zxid());
             return true;
         }
         ServerReport server = after.server(sid);
@@ -139,7 +141,7 @@ final class RollingRestart {
                 : isSameProcess(server, before)
                         ? "it was not restarted: the same process is still running"
                         : server.isServing() ? "it lags behind the leader" : "it is not serving clients";
-        say("server " + sid + " did not rejoin: " + why);
+        steps.accept("server " + sid + " did not rejoin: " + why);
         return false;
     }
 
@@ -166,10 +168,5 @@ final class RollingRestart {
             report = around.look();
         }
         return report;
-    }
-
-    private void say(String text) {
-        out.println(Wrapping.atTerminal(text));
-        out.flush();
     }
 }

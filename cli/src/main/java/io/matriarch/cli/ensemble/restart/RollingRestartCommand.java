@@ -89,7 +89,10 @@ public final class RollingRestartCommand implements Callable<Integer> {
             if (template == null) {
                 return ExitCode.OK;
             }
-            RollingRestart restart = new RollingRestart(new NetworkOperations(network, discovery, template), out);
+            RollingRestart restart = new RollingRestart(new NetworkOperations(network, discovery, template), step -> {
+                out.println(Wrapping.atTerminal(step));
+                out.flush();
+            });
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
             spec.commandLine().getErr().println(Wrapping.atTerminal(String.valueOf(e.getMessage())));

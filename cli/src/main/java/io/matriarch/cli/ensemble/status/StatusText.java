@@ -6,7 +6,7 @@ import io.matriarch.cli.ensemble.discovery.ServerReport;
 import io.matriarch.cli.ensemble.restart.SafeToStop;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Table;
-import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.wire.Zxid;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -158,6 +158,6 @@ final class StatusText {
     }
 
     private void say(String head, String text) {
-        Wrapping.withPrefix(head, text, width).forEach(out::println);
+        WordWrap.withPrefix(head, text, width).forEach(out::println);
     }
 }

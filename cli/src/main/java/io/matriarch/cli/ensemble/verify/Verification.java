@@ -20,7 +20,7 @@ final class Verification {
     private final MemoryObserver observer;
     private final List<Address> clientAddresses;
     private final Network network;
-    private final VerifyReport report;
+    private final Listener listener;
     private final Progress progress;
     private boolean isDifferent;
     private boolean isIncomplete;
@@ -28,16 +28,24 @@ final class Verification {
     /** The servers whose tree was read, by id, because several addresses can lead to one server. */
     private final Set<Integer> serversCompared = new HashSet<>();
 
+    /** Receives the result for each server. */
+    interface Listener {
+        /** Reports a finished comparison. {@code zxid} is the state that the observer's tree has reached. */
+        void server(Address server, ServerComparison comparison, Collection<Difference> differences, String zxid);
+
+        void notCompared(String why);
+    }
+
     Verification(
             MemoryObserver observer,
             List<Address> clientAddresses,
             Network network,
-            VerifyReport report,
+            Listener listener,
             Progress progress) {
         this.observer = observer;
         this.clientAddresses = clientAddresses;
         this.network = network;
-        this.report = report;
+        this.listener = listener;
         this.progress = progress;
     }
 
@@ -82,7 +90,7 @@ final class Verification {
             try {
                 session = ReadingSession.open(address, network);
             } catch (CannotVerifyException e) {
-                report.notCompared(String.valueOf(e.getMessage()));
+                listener.notCompared(String.valueOf(e.getMessage()));
                 isIncomplete = true;
                 continue;
             }
@@ -92,13 +100,13 @@ final class Verification {
                 isDifferent |= !differences.isEmpty();
                 serversCompared.add(session.serverIdByte());
                 String zxid = observer.shadow().tree().lastApplied().toString();
-                report.server(address, comparison, differences, zxid);
+                listener.server(address, comparison, differences, zxid);
             }
         }
         if (clientAddresses.isEmpty()) {
-            report.notCompared("no client address is known: list the servers with --servers");
+            listener.notCompared("no client address is known: list the servers with --servers");
         } else if (serversCompared() < memberCount && !isIncomplete) {
-            report.notCompared((memberCount - serversCompared()) + " of the " + memberCount
+            listener.notCompared((memberCount - serversCompared()) + " of the " + memberCount
                     + " members are not serving or have no known client address: list all servers with --servers");
         }
     }

@@ -12,6 +12,7 @@ import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
 import io.matriarch.cli.ensemble.observer.QuorumConnector;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Progress;
+import io.matriarch.cli.terminal.ProgressLine;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,7 +113,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         checkArguments();
         Progress progress =
-                new Progress(spec.commandLine().getErr(), Boolean.getBoolean("matriarch.terminal") && !isJson);
+                new ProgressLine(spec.commandLine().getErr(), Boolean.getBoolean("matriarch.terminal") && !isJson);
         VerifyReport report = new VerifyReport(spec.commandLine().getOut(), progress, isJson);
         try {
             return verify(servers.network(bindAddress), report, progress);

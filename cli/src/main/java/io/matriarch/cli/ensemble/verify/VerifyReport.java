@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Prints the results of {@code verify} as text, or as one JSON object per line with a {@code kind} field. Zxids and digests are hexadecimal
  * strings, because many JSON parsers do not support 64-bit integers.
  */
-final class VerifyReport {
+final class VerifyReport implements Verification.Listener {
     /** The maximum number of differences printed per server. The rest are only counted. */
     static final int MAX_SHOWN = 10;
 
@@ -97,7 +97,8 @@ final class VerifyReport {
         }
     }
 
-    void server(Address server, ServerComparison comparison, Collection<Difference> differences, String zxid) {
+    @Override
+    public void server(Address server, ServerComparison comparison, Collection<Difference> differences, String zxid) {
         String unreadable = comparison.unreadableCount() == 0
                 ? ""
                 : "; %,d only partly, because of their ACLs (see --auth)".formatted(comparison.unreadableCount());
@@ -136,7 +137,8 @@ final class VerifyReport {
                         "atServer", difference.atServer()));
     }
 
-    void notCompared(String why) {
+    @Override
+    public void notCompared(String why) {
         print("NOT COMPARED: " + why, fields("kind", "notCompared", "why", why));
     }
 

@@ -118,7 +118,7 @@ class RollingRestartTest {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(all, ensemble(down(1), following(2, ZXID), leading(3, ZXID)));
 
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(script.restarted).containsExactly(1L);
         assertThat(out.toString()).contains("server 1 did not rejoin: it does not respond", "aborted");
@@ -129,7 +129,7 @@ class RollingRestartTest {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(all);
 
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(out.toString()).contains("it was not restarted");
     }
@@ -140,7 +140,7 @@ class RollingRestartTest {
         Script script = new Script(all);
         script.exit = 5;
 
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(script.restarted).containsExactly(1L);
         assertThat(out.toString()).contains("the restart of server 1 failed with exit status 5");
@@ -151,7 +151,7 @@ class RollingRestartTest {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(ensemble(following(1, ZXID), synchronizing(2), leading(3, ZXID)));
 
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(script.restarted).isEmpty();
         assertThat(out.toString()).contains("server 1 is not safe to stop: without server 1, 1 of 3 voters");
@@ -164,7 +164,7 @@ class RollingRestartTest {
         EnsembleReport handedOver = ensemble(following(1, ZXID), leading(2, ZXID), following(3, ZXID));
         Script script = new Script(led, handedOver);
         script.refused = Set.of(3L);
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(new RestartPlan(List.of(1L))))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L))))
                 .isFalse(); // it is the same process as before, for ever
         assertThat(out.toString())
                 .containsSubsequence("server 1", "refused: server 3 is no voter\n", "done: server 2 leads\n");
@@ -172,7 +172,7 @@ class RollingRestartTest {
         Script all = new Script(led);
         all.refused = Set.of(2L, 3L);
         all.exit = 5; // ends it before the wait for its return
-        new RollingRestart(all, new PrintWriter(out)).run(new RestartPlan(List.of(1L)));
+        new RollingRestart(all, new PrintWriter(out)::println).run(new RestartPlan(List.of(1L)));
         assertThat(all.restarted).as("it hands over when it is stopped").containsExactly(1L);
         assertThat(all.waits).isZero();
     }
@@ -183,7 +183,7 @@ class RollingRestartTest {
                 apaches(1, PeerState.LEADING), apaches(2, PeerState.FOLLOWING), apaches(3, PeerState.FOLLOWING));
         Script script = new Script(all);
 
-        assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
+        assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
                 .isTrue();
         assertThat(script.restarted).containsExactly(2L, 3L, 1L);
         assertThat(out.toString()).contains("server 1 cannot transfer leadership", "done: 3 servers were restarted");
@@ -198,7 +198,7 @@ class RollingRestartTest {
             Real real = new Real(ensemble);
             RestartPlan plan = RestartPlan.of(real.look());
 
-            assertThat(new RollingRestart(real, new PrintWriter(out)).run(plan))
+            assertThat(new RollingRestart(real, new PrintWriter(out)::println).run(plan))
                     .as("%s", out)
                     .isTrue();
             assertThat(real.restarted).hasSize(3).doesNotHaveDuplicates().endsWith(leader.sid());

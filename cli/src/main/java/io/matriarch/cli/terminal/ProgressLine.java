@@ -1,0 +1,45 @@
+package io.matriarch.cli.terminal;
+
+import java.io.PrintWriter;
+import java.util.function.Supplier;
+
+/** Reports the progress of a long operation. Redraws one line on a terminal, and otherwise prints a line every five seconds. */
+public final class ProgressLine implements Progress {
+    private static final long REPORT_EVERY_NANOS = 5_000_000_000L;
+    private static final long REDRAW_EVERY_NANOS = 200_000_000L;
+
+    private final PrintWriter err;
+    private final boolean isTerminal;
+    private long lastShownNanos = System.nanoTime();
+    private boolean isLineDrawn;
+
+    public ProgressLine(PrintWriter err, boolean isTerminal) {
+        this.err = err;
+        this.isTerminal = isTerminal;
+    }
+
+    @Override
+    public void show(Supplier<String> text) {
+        long now = System.nanoTime();
+        if (now - lastShownNanos < (isTerminal ? REDRAW_EVERY_NANOS : REPORT_EVERY_NANOS)) {
+            return;
+        }
+        lastShownNanos = now;
+        if (isTerminal) {
+            err.print("\r\u001b[K" + text.get());
+            isLineDrawn = true;
+        } else {
+            err.println(text.get());
+        }
+        err.flush();
+    }
+
+    @Override
+    public void clear() {
+        if (isLineDrawn) {
+            err.print("\r\u001b[K");
+            err.flush();
+            isLineDrawn = false;
+        }
+    }
+}
