@@ -11,7 +11,6 @@ import io.matriarch.cli.disk.SnapshotCommand;
 import io.matriarch.cli.elect.ElectCommand;
 import io.matriarch.cli.elect.LeaderCommand;
 import io.matriarch.cli.ensemble.EnsembleCommand;
-import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.option.ParserSettings;
@@ -96,7 +95,7 @@ public final class Main implements Callable<Integer> {
 
     static CommandLine commandLine() {
         // Each start needs the classes of only one command, so picocli creates the commands by reflection.
-        CommandLine commandLine = new CommandLine(new Main(), Main::create);
+        CommandLine commandLine = new CommandLine(new Main());
         // Options after the name of elect's COMMAND belong to that command.
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
         commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
@@ -107,13 +106,6 @@ public final class Main implements Callable<Integer> {
                 .setUsageHelpWidth(Columns.ofTerminal())
                 .setAbbreviatedOptionsAllowed(true)
                 .setParameterExceptionHandler(Main::printUsageError);
-    }
-
-    /** Creates the commands for picocli. The discovery is passed to explain here, because its package depends on explain's. */
-    private static <K> K create(Class<K> type) throws Exception {
-        return type == ExplainCommand.class
-                ? type.cast(new ExplainCommand(EnsembleDiscovery::otherMatriarchMembers))
-                : CommandLine.defaultFactory().create(type);
     }
 
     @Override

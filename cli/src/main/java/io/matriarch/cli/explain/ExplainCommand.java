@@ -1,8 +1,5 @@
 package io.matriarch.cli.explain;
 
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.FourLetterWord;
-import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.WordWrap;
@@ -11,10 +8,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -82,16 +77,6 @@ public final class ExplainCommand implements Callable<Integer> {
     private @Nullable Path svg;
 
     private final ExplainJson json = new ExplainJson();
-    private final BiFunction<Network, List<Address>, List<Address>> discovery;
-
-    /**
-     * Creates the command.
-     *
-     * @param discovery returns the members that keep a journal, other than the given servers
-     */
-    public ExplainCommand(BiFunction<Network, List<Address>, List<Address>> discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public Integer call() {
@@ -102,7 +87,8 @@ public final class ExplainCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "Invalid --last " + last + ": expected 1 to " + MAX_ELECTIONS + ".");
         }
-        List<Journal> journals = journals();
+        List<Journal> journals =
+                new JournalCollector(this::note).collect(servers.network(null), servers.named(), dataDirs);
         if (journals.isEmpty()) {
             return ExitCode.USAGE;
         }
@@ -150,41 +136,6 @@ public final class ExplainCommand implements Callable<Integer> {
         } catch (IOException e) {
             note(file.toString(), "cannot be written: " + e);
             return ExitCode.USAGE;
-        }
-    }
-
-    private List<Journal> journals() {
-        List<Journal> journals = new ArrayList<>();
-        Network network = servers.network(null);
-        List<Address> addresses = new ArrayList<>(servers.named());
-        addresses.addAll(discovery.apply(network, servers.named()));
-        for (Address server : addresses) {
-            try {
-                add(journals, Journal.read(FourLetterWord.ask(network, server, "jrnl"), server.toString()));
-            } catch (IOException e) {
-                String why = String.valueOf(e.getMessage());
-                String own = server + " ";
-                note(
-                        server.toString(),
-                        why.startsWith(own) ? why.substring(own.length()) : "returned no journal: " + why);
-            }
-        }
-        for (Path dataDir : dataDirs) {
-            try {
-                add(journals, Journal.inDirectory(dataDir));
-            } catch (IOException e) {
-                note(dataDir.toString(), String.valueOf(e.getMessage()));
-            }
-        }
-        return journals;
-    }
-
-    private void add(List<Journal> journals, Journal journal) {
-        boolean isDouble = journals.stream().anyMatch(other -> other.sid() == journal.sid());
-        if (isDouble) {
-            note(journal.source(), "is a duplicate of server " + journal.sid() + " and is ignored");
-        } else {
-            journals.add(journal);
         }
     }
 

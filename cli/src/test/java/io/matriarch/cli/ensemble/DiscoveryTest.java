@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
@@ -34,7 +33,7 @@ class DiscoveryTest {
     private String run(String... args) {
         StringWriter out = new StringWriter();
         new CommandLine(new EnsembleCommand())
-                .addSubcommand(new ExplainCommand(EnsembleDiscovery::otherMatriarchMembers))
+                .addSubcommand(new ExplainCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
                 .execute(args);

@@ -2,7 +2,6 @@ package io.matriarch.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.PrintWriter;
@@ -27,7 +26,7 @@ class ExplainCommandTest {
     private final StringWriter err = new StringWriter();
 
     private int explain(String... args) {
-        return new CommandLine(new ExplainCommand(EnsembleDiscovery::otherMatriarchMembers))
+        return new CommandLine(new ExplainCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(args);
