@@ -8,6 +8,7 @@ import io.matriarch.cli.archive.MomentParser;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.restore.SessionRecordQuery;
 import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
@@ -19,7 +20,6 @@ import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StoredHistory;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -136,7 +136,7 @@ public final class HistoryCommand implements Callable<Integer> {
             "The servers to query for clients, and to name in the printed command. Default: those of the source.");
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         validatePath();
         PrintWriter out = spec.commandLine().getOut();
         try {
@@ -175,7 +175,7 @@ public final class HistoryCommand implements Callable<Integer> {
 
     /** Reads the history twice, because the summary comes first and decides whether other servers must be queried. */
     private HistoryScan print(Archive archive, HistoryScan.Query query, SessionClients clients, PrintWriter out)
-            throws IOException, InterruptedException {
+            throws IOException {
         HistoryPrinter printer = isJson
                 ? new HistoryJson(out, showsDiff)
                 : new HistoryText(out, showsDiff, AnsiStyle.isWanted(), ZoneId.systemDefault());
@@ -292,7 +292,7 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private void queryServers(String servers, SessionClients clients) throws InterruptedException {
+    private void queryServers(String servers, SessionClients clients) {
         List<Address> addresses;
         try {
             addresses = new ConnectStringParser(servers)
@@ -308,20 +308,17 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private void fetch(SessionClients clients, URI admin, ClientAccess access) throws InterruptedException {
+    private void fetch(SessionClients clients, URI admin, ClientAccess access) {
         try {
-            clients.fetch(admin, access);
+            SessionRecordQuery.read(admin, access, clients::add);
         } catch (IOException e) {
-            note("cannot read the session record of " + admin + ": "
-                    + (e instanceof ConnectException
-                            ? "cannot connect. Check the host and the admin port"
-                            : LogText.escape(String.valueOf(e.getMessage())))
+            note("cannot read the session record of " + admin + ": " + LogText.escape(String.valueOf(e.getMessage()))
                     + ".");
         }
     }
 
     /** Merges the session records. One that cannot be read gives a warning, because the history is useful without it. */
-    private SessionClients clients() throws InterruptedException {
+    private SessionClients clients() {
         SessionClients clients = new SessionClients();
         ClientAccess access = access();
         read(clients, dataDir(source));

@@ -3,7 +3,9 @@ package io.matriarch.cli.restore;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.cli.contact.Credentials;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.storage.FileSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URL;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -59,6 +62,24 @@ final class AdminClient {
         return reply(open(command, network.timeoutMillis()));
     }
 
+    /** Reads one page of the session record. Unlike the commands of a restore, it accepts any scheme and uses the JVM's proxy settings. */
+    Reply sessionRecord(long from) throws IOException {
+        HttpURLConnection connection = configured(
+                (HttpURLConnection)
+                        url("session_record?from=0x" + Long.toHexString(from)).openConnection(),
+                network.timeoutMillis());
+        Credentials credentials = network.access().adminCredentials();
+        if (credentials != null) {
+            String header = credentials.scheme() + " " + credentials.secret().asUtf8();
+            // The JDK's own error message would contain the password.
+            if (!header.matches("[\\t\\x20-\\x7e\\x80-\\xff]*")) {
+                throw new IOException("the credentials of --auth contain a character that an HTTP header cannot carry");
+            }
+            connection.setRequestProperty("Authorization", header);
+        }
+        return reply(connection, Network.MAX_LENGTH_BYTES);
+    }
+
     /** Queries the wait for old leases that is in progress, or else the one that a restore would start. */
     Reply forecastWait() throws IOException {
         return reply(authorized(open("restore?wait=forecast", network.timeoutMillis())));
@@ -72,7 +93,7 @@ final class AdminClient {
     }
 
     /** Downloads a snapshot into {@code directory}, durably and under the name that a server would give it. */
-    Path downloadSnapshot(FileSystem files, Path directory, boolean ignoresRateLimit, RestoreOutput output)
+    Path downloadSnapshot(FileSystem files, Path directory, boolean ignoresRateLimit, Progress progress)
             throws IOException {
         HttpURLConnection connection =
                 authorized(open("snapshot" + query(true, ignoresRateLimit), DATABASE_TIMEOUT_MILLIS));
@@ -80,12 +101,12 @@ final class AdminClient {
                 ? connection.getHeaderField("last_zxid")
                 : null;
         if (zxid == null || !zxid.matches("0x[0-9a-f]{1,16}")) {
-            throw new RestoreException(explained(reply(connection)));
+            throw new IOException(explained(reply(connection)));
         }
         Path partial = directory.resolve("incoming.tmp");
         try (InputStream in = connection.getInputStream();
                 FileChannel file = FileChannel.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            copy(in, Channels.newOutputStream(file), "Saved", connection.getContentLengthLong(), output);
+            copy(in, Channels.newOutputStream(file), "Saved", connection.getContentLengthLong(), progress);
             file.force(true);
         }
         String suffix;
@@ -108,7 +129,7 @@ final class AdminClient {
      * @throws IOException if the server did not receive the whole file
      */
     @Nullable
-    Reply restore(Path snapshot, boolean waitsForLeases, boolean ignoresRateLimit, RestoreOutput output)
+    Reply restore(Path snapshot, boolean waitsForLeases, boolean ignoresRateLimit, Progress progress)
             throws IOException {
         HttpURLConnection connection =
                 authorized(open("restore" + query(waitsForLeases, ignoresRateLimit), DATABASE_TIMEOUT_MILLIS));
@@ -120,7 +141,7 @@ final class AdminClient {
         connection.setRequestProperty("Expect", "100-continue");
         try (InputStream in = Files.newInputStream(snapshot);
                 OutputStream body = connection.getOutputStream()) {
-            copy(in, body, "Uploaded", size, output);
+            copy(in, body, "Uploaded", size, progress);
         } catch (ProtocolException rejected) {
             return new Reply(connection.getResponseCode(), new JsonMapper().createObjectNode());
         }
@@ -156,7 +177,7 @@ final class AdminClient {
                 };
     }
 
-    private static void copy(InputStream in, OutputStream out, String verb, long size, RestoreOutput output)
+    private static void copy(InputStream in, OutputStream out, String verb, long size, Progress progress)
             throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
         long total = 0;
@@ -164,23 +185,25 @@ final class AdminClient {
             out.write(chunk, 0, count);
             total += count;
             long done = total;
-            output.progress(() -> verb + " " + (done >> 20) + " of " + (size >> 20) + " MB");
+            progress.show(() -> verb + " " + (done >> 20) + " of " + (size >> 20) + " MB");
         }
     }
 
     private HttpURLConnection open(String command, int readTimeoutMillis) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(commands + "/" + command).toURL().openConnection(Proxy.NO_PROXY);
+        return configured((HttpURLConnection) url(command).openConnection(Proxy.NO_PROXY), readTimeoutMillis);
+    }
+
+    private URL url(String command) throws IOException {
+        return URI.create(commands + "/" + command).toURL();
+    }
+
+    private HttpURLConnection configured(HttpURLConnection connection, int readTimeoutMillis) throws IOException {
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(network.timeoutMillis());
         connection.setReadTimeout(readTimeoutMillis);
         connection.setRequestProperty("Connection", "close");
         if (connection instanceof HttpsURLConnection https) {
-            try {
-                https.setSSLSocketFactory(network.access().httpsContext().getSocketFactory());
-            } catch (IOException e) {
-                throw new RestoreException(String.valueOf(e.getMessage()), e);
-            }
+            https.setSSLSocketFactory(network.access().httpsContext().getSocketFactory());
         }
         return connection;
     }
@@ -197,12 +220,15 @@ final class AdminClient {
     }
 
     private static Reply reply(HttpURLConnection connection) throws IOException {
+        return reply(connection, MAX_REPLY_BYTES);
+    }
+
+    private static Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()
                 : connection.getErrorStream()) {
-            return new Reply(
-                    status, new JsonMapper().readTree(body == null ? new byte[0] : body.readNBytes(MAX_REPLY_BYTES)));
+            return new Reply(status, new JsonMapper().readTree(body == null ? new byte[0] : body.readNBytes(maxBytes)));
         } catch (JacksonException e) {
             return new Reply(status, new JsonMapper().createObjectNode());
         }

@@ -136,7 +136,8 @@ final class EnsembleRestore {
 
     private void save(Path saved) throws IOException {
         try {
-            Path snapshot = admin.downloadSnapshot(files, saved.resolve(VERSIONED), options.ignoresRateLimit, output);
+            Path snapshot = admin.downloadSnapshot(
+                    files, saved.resolve(VERSIONED), options.ignoresRateLimit, output.progress());
             String damage = SnapshotScan.read(files, StoredFile.at(snapshot.toString()), this::note)
                     .damage();
             if (damage != null) {
@@ -192,7 +193,7 @@ final class EnsembleRestore {
 
     private AdminClient.@Nullable Reply send(Path snapshot) throws RestoreException {
         try {
-            return admin.restore(snapshot, waitsForLeases, options.ignoresRateLimit, output);
+            return admin.restore(snapshot, waitsForLeases, options.ignoresRateLimit, output.progress());
         } catch (IOException e) {
             throw new RestoreException(
                     "Nothing was changed: the upload to " + admin + " failed (" + e.getMessage() + "). Try again.", e);
