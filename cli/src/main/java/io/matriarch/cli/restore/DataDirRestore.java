@@ -157,7 +157,7 @@ final class DataDirRestore {
                 written[0] += piece instanceof SnapshotPiece.Nodes nodes
                         ? nodes.nodes().size()
                         : 0;
-                output.progress(() -> "Wrote " + written[0] + " of " + tree.nodeCount() + " znodes");
+                output.progress().show(() -> "Wrote " + written[0] + " of " + tree.nodeCount() + " znodes");
                 return piece;
             }));
         }

@@ -28,7 +28,8 @@ final class EnsembleRestore {
 
     private final LiveEnsemble live;
     private final AdminClient admin;
-    private final RestoreOptions options;
+    private final RestoreSettings settings;
+    private final RestoreSettings.Database database;
     private final boolean waitsForLeases;
     private final RestoreOutput output;
     private final FileSystem files;
@@ -47,11 +48,17 @@ final class EnsembleRestore {
     private String undo = "";
     private boolean areCommandsPrinted;
 
-    EnsembleRestore(LiveEnsemble live, AdminClient admin, RestoreOptions options, RestoreOutput output) {
+    EnsembleRestore(
+            LiveEnsemble live,
+            AdminClient admin,
+            RestoreSettings settings,
+            RestoreSettings.Database database,
+            RestoreOutput output) {
         this.live = live;
         this.admin = admin;
-        this.options = options;
-        this.waitsForLeases = !options.skipsWait;
+        this.settings = settings;
+        this.database = database;
+        this.waitsForLeases = !database.skipsWait();
         this.output = output;
         this.files = new TolerantFileSystem(new RealFileSystem(), output::warn);
     }
@@ -62,7 +69,7 @@ final class EnsembleRestore {
      * @param epoch an epoch that the ensemble's next epoch must exceed
      */
     void run(DataTree tree, long epoch) throws IOException, InterruptedException {
-        Path saved = RestoreOutput.unusedName(options.saveDir(), "");
+        Path saved = SavedCopy.unusedName(settings.saveDir(), "");
         Path upload = saved.resolve("upload.tmp");
         try {
             Files.createDirectories(saved.getParent());
@@ -74,17 +81,17 @@ final class EnsembleRestore {
                     "Cannot create " + saved + " (" + e + "). Choose a writable directory with --save-dir.", e);
         }
         undo = "To bring back the database from before this command:\n  "
-                + options.command(
-                        "restore",
-                        live,
-                        "--from",
-                        saved,
-                        "--at",
-                        "latest",
-                        "--allow-foreign",
-                        "--ignore-rate-limit",
-                        "--save-dir",
-                        saved.resolveSibling(""))
+                + live.target()
+                        .command(
+                                "restore",
+                                "--from",
+                                saved,
+                                "--at",
+                                "latest",
+                                "--allow-foreign",
+                                "--ignore-rate-limit",
+                                "--save-dir",
+                                saved.resolveSibling(""))
                 + " --yes";
         try {
             // The upload is prepared first, so that the copy misses as few writes as possible.
@@ -130,14 +137,14 @@ final class EnsembleRestore {
         output.line(undo);
         if (mayWait) {
             output.line("To end a wait for old leases early, which lets two instances of a service lead at once:");
-            output.line("  " + options.command("restore", live, "--end-wait") + " --yes");
+            output.line("  " + live.target().command("restore", "--end-wait") + " --yes");
         }
     }
 
     private void save(Path saved) throws IOException {
         try {
             Path snapshot = admin.downloadSnapshot(
-                    files, saved.resolve(VERSIONED), options.ignoresRateLimit, output.progress());
+                    files, saved.resolve(VERSIONED), database.ignoresRateLimit(), output.progress());
             String damage = SnapshotScan.read(files, StoredFile.at(snapshot.toString()), this::note)
                     .damage();
             if (damage != null) {
@@ -193,7 +200,7 @@ final class EnsembleRestore {
 
     private AdminClient.@Nullable Reply send(Path snapshot) throws RestoreException {
         try {
-            return admin.restore(snapshot, waitsForLeases, options.ignoresRateLimit, output.progress());
+            return admin.restore(snapshot, waitsForLeases, database.ignoresRateLimit(), output.progress());
         } catch (IOException e) {
             throw new RestoreException(
                     "Nothing was changed: the upload to " + admin + " failed (" + e.getMessage() + "). Try again.", e);

@@ -29,8 +29,9 @@ final class LeaderLocator {
         this.network = live.quickNetwork();
     }
 
-    /** @param urls the admin ports to try; if empty, the default port on the leader's host */
-    Found find(List<URI> urls) throws IOException {
+    /** Tries the target's admin ports or, if it has none, the default port on the leader's host. */
+    Found find() throws IOException {
+        List<URI> urls = live.target().adminUrls();
         ServerReport leader = leader();
         if (!leader.version().toLowerCase(Locale.ROOT).contains("matriarch")) {
             throw new RestoreException(

@@ -69,7 +69,8 @@ final class LeaseWaitProgress implements AutoCloseable {
             onWait.run();
         } else if (waitMillis > 0) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
-            output.progress(() -> "Waiting for old leases: " + seconds + " of " + (waitMillis + 999L) / 1000 + " s");
+            output.progress()
+                    .show(() -> "Waiting for old leases: " + seconds + " of " + (waitMillis + 999L) / 1000 + " s");
         }
     }
 

@@ -14,10 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +28,20 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
 
     private final List<Address> servers;
     private final Network network;
-    private final int maxRequestBytes;
+    private final RestoreTarget target;
     private @Nullable ZooKeeper client;
 
-    LiveEnsemble(List<Address> servers, Network network) {
-        this.servers = servers;
-        this.network = network;
-        ZKClientConfig settings = network.access().settings();
-        maxRequestBytes = settings.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+    LiveEnsemble(RestoreTarget target) {
+        this.target = target;
+        this.servers = target.servers();
+        this.network = target.network();
         // A list of children can be much larger than any request.
-        settings.setProperty(
-                ZKConfig.JUTE_MAXBUFFER, Integer.toString(Math.max(maxRequestBytes, Network.MAX_LENGTH_BYTES)));
+        int maxResponseBytes = Math.max(target.maxRequestBytes(), Network.MAX_LENGTH_BYTES);
+        network.access().settings().setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(maxResponseBytes));
+    }
+
+    RestoreTarget target() {
+        return target;
     }
 
     List<Address> servers() {
@@ -79,7 +80,7 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
 
     @Override
     public int maxRequestBytes() {
-        return maxRequestBytes;
+        return target.maxRequestBytes();
     }
 
     @Override
@@ -140,7 +141,7 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
             output.warn(wait + ". This command continues after that wait.");
         }
         for (; wait != null; wait = probe.find()) {
-            output.progress(() -> "Waiting for old leases");
+            output.progress().show(() -> "Waiting for old leases");
             Thread.sleep(LEASE_POLL_MILLIS);
         }
     }
@@ -186,6 +187,6 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
     /** The connect string. */
     @Override
     public String toString() {
-        return servers.stream().map(Address::toString).collect(Collectors.joining(","));
+        return target.connectString();
     }
 }

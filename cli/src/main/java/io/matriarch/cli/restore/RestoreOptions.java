@@ -8,10 +8,8 @@ import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.subtree.PlanPolicy;
 import io.matriarch.cli.subtree.ZnodePaths;
-import io.matriarch.cli.terminal.ShellWords;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -40,11 +38,10 @@ final class RestoreOptions {
             names = "--from",
             paramLabel = "DIR",
             description = "A backup, or the dataDir or zoo.cfg of a running or stopped server.")
-    Path from = Path.of("");
+    private Path from = Path.of("");
 
     @Option(names = "--log-dir", paramLabel = "DIR", description = "The server's dataLogDir, if --from is its dataDir.")
-    @Nullable
-    Path logDir;
+    private @Nullable Path logDir;
 
     @Option(
             names = "--at",
@@ -79,12 +76,12 @@ final class RestoreOptions {
     @Option(
             names = "--overwrite",
             description = "Also restore the data and ACLs of znodes that have changed since then.")
-    boolean overwrites;
+    private boolean overwrites;
 
     @Option(
             names = "--delete-extra",
             description = "Also delete the znodes of the subtree that were created since then, except ephemeral ones.")
-    boolean deletesExtra;
+    private boolean deletesExtra;
 
     @Option(
             names = "--deleted-until",
@@ -104,7 +101,7 @@ final class RestoreOptions {
     @Option(
             names = "--renumber",
             description = "Give a numbered znode a new sequence number if a newer znode has its name.")
-    boolean renumbers;
+    private boolean renumbers;
 
     @Option(
             names = "--counters",
@@ -113,7 +110,7 @@ final class RestoreOptions {
             description =
                     "The sequence counters to advance. auto, the default, skips one that is more than a million behind, unless"
                             + " its znode has sequential children.")
-    PlanPolicy.Counters counters = PlanPolicy.Counters.AUTO;
+    private PlanPolicy.Counters counters = PlanPolicy.Counters.AUTO;
 
     @Option(
             names = "--data-dir",
@@ -127,14 +124,13 @@ final class RestoreOptions {
             paramLabel = "URL",
             split = ",",
             description = "Admin ports among which to find the leader's (default: port 8080 of the leader's host).")
-    List<URI> adminUrls = List.of();
+    private List<URI> adminUrls = List.of();
 
     @Option(
             names = "--epoch",
             paramLabel = "N",
             description = "The lowest epoch for the restored database (default: one that no ensemble has used).")
-    @Nullable
-    Long epoch;
+    private @Nullable Long epoch;
 
     @Option(
             names = "--save-dir",
@@ -145,16 +141,16 @@ final class RestoreOptions {
     @Option(
             names = "--ignore-rate-limit",
             description = "Restore the whole database although another restore was only minutes ago.")
-    boolean ignoresRateLimit;
+    private boolean ignoresRateLimit;
 
     @Option(names = "--allow-foreign", description = "Accept a source from another ensemble.")
-    boolean allowsForeign;
+    private boolean allowsForeign;
 
     @Option(
             names = "--no-wait",
             description =
                     "Accept new sessions before old leases have run out. Two instances of a service may then lead at once.")
-    boolean skipsWait;
+    private boolean skipsWait;
 
     @Option(
             names = "--end-wait",
@@ -265,43 +261,47 @@ final class RestoreOptions {
         }
     }
 
-    Moment moment() {
-        return Objects.requireNonNull(at != null ? at : before);
+    RestoreSettings settings() {
+        return new RestoreSettings(
+                from,
+                logDir,
+                Objects.requireNonNull(at != null ? at : before),
+                at != null,
+                allowsForeign,
+                saveDir(),
+                isConfirmed);
     }
 
-    boolean includesMoment() {
-        return at != null;
+    RestoreSettings.Subtree subtree() {
+        return new RestoreSettings.Subtree(
+                sourcePath(),
+                targetPath(),
+                overwrites,
+                renumbers,
+                extras(),
+                counters,
+                undoneUntil(),
+                deletedUntil != null);
+    }
+
+    RestoreSettings.Database database() {
+        return new RestoreSettings.Database(epoch, skipsWait, ignoresRateLimit);
     }
 
     /** The end of the deletion or overwrite to undo; null to restore a state. --delete-extra needs a whole state. */
-    @Nullable
-    Moment undoneUntil() {
+    private @Nullable Moment undoneUntil() {
         return deletesExtra ? null : deletedUntil != null ? deletedUntil : writtenUntil;
     }
 
-    boolean undoesDeletes() {
-        return deletedUntil != null;
-    }
-
-    PlanPolicy.Extras extras() {
+    private PlanPolicy.Extras extras() {
         return deletesExtra
                 ? PlanPolicy.Extras.DELETE
                 : undoneUntil() != null ? PlanPolicy.Extras.IGNORE : PlanPolicy.Extras.KEEP;
     }
 
     /** The last value counts, so that an operator can append one to a printed command. */
-    Path saveDir() {
+    private Path saveDir() {
         return saveDirs.isEmpty() ? Path.of("") : saveDirs.get(saveDirs.size() - 1);
-    }
-
-    /** Returns the start of a command line that reaches the same servers with the same credentials. */
-    String command(String name, LiveEnsemble live, Object... arguments) {
-        List<Object> words = new ArrayList<>(List.of("matriarch", name));
-        words.addAll(List.of(arguments));
-        words.addAll(List.of("--servers", live));
-        words.addAll(connection.client().arguments());
-        adminUrls.forEach(url -> words.addAll(List.of("--admin", url)));
-        return ShellWords.line(words);
     }
 
     boolean isSubtree() {
@@ -309,12 +309,12 @@ final class RestoreOptions {
     }
 
     /** The root of the subtree in the source, including the chroot. */
-    String sourcePath() {
+    private String sourcePath() {
         return absolute(Objects.requireNonNull(path));
     }
 
     /** The root of the subtree in the ensemble, including the chroot. */
-    String targetPath() {
+    private String targetPath() {
         return to == null ? sourcePath() : absolute(to);
     }
 
@@ -323,15 +323,17 @@ final class RestoreOptions {
     }
 
     /** Returns the ensemble, without connecting. The session has no chroot, because the chroot itself may need to be restored. */
-    LiveEnsemble ensemble() {
+    RestoreTarget target() {
         try {
             List<Address> addresses = connectString().getServerAddresses().stream()
                     .map(address -> new Address(address.getHostString(), address.getPort()))
                     .toList();
             require(!addresses.isEmpty(), "--servers names no server");
-            return new LiveEnsemble(
+            return new RestoreTarget(
                     addresses,
-                    new Network(null, (int) timeoutMillis, connection.client().access()));
+                    new Network(null, (int) timeoutMillis, connection.client().access()),
+                    adminUrls,
+                    connection.client().arguments());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.subtree.PlanPolicy;
 import io.matriarch.cli.subtree.SavedZnode;
 import io.matriarch.cli.subtree.SubtreeWriter;
@@ -7,7 +8,12 @@ import io.matriarch.storage.TextFileDecoder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The file with the znodes that a subtree restore overwrites or deletes. It is created only if there are any. */
@@ -17,7 +23,7 @@ final class SavedCopy implements PlanPolicy.Copy, Closeable {
     private @Nullable SubtreeWriter writer;
 
     SavedCopy(Path directory, String root) {
-        this.file = RestoreOutput.unusedName(directory, ".json");
+        this.file = unusedName(directory, ".json");
         this.root = root;
     }
 
@@ -60,5 +66,18 @@ final class SavedCopy implements PlanPolicy.Copy, Closeable {
         if (writer != null) {
             writer.close();
         }
+    }
+
+    /** Returns a file name that does not exist in {@code directory} yet, for the copy of what a restore replaces. */
+    static Path unusedName(Path directory, String suffix) {
+        String stem = Archive.SAVED_PREFIX
+                + DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
+                        .withZone(ZoneOffset.UTC)
+                        .format(Instant.now());
+        Path path = directory.resolve(stem + suffix);
+        for (int number = 2; Files.exists(path, LinkOption.NOFOLLOW_LINKS); number++) {
+            path = directory.resolve(stem + "-" + number + suffix);
+        }
+        return path.toAbsolutePath().normalize();
     }
 }

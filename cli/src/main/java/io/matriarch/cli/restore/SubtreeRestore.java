@@ -35,17 +35,19 @@ final class SubtreeRestore {
     private static final String INCOMPLETE = "The restore is incomplete: run the same command again to finish it.";
 
     private final LiveEnsemble live;
-    private final RestoreOptions options;
+    private final RestoreSettings settings;
+    private final RestoreSettings.Subtree subtree;
     private final RestoreOutput output;
     private final InterimAcls acls;
     private final String target;
 
-    SubtreeRestore(LiveEnsemble live, RestoreOptions options, RestoreOutput output) {
+    SubtreeRestore(LiveEnsemble live, RestoreSettings settings, RestoreSettings.Subtree subtree, RestoreOutput output) {
         this.live = live;
-        this.options = options;
+        this.settings = settings;
+        this.subtree = subtree;
         this.output = output;
         this.acls = aclsOf(live.network().access());
-        this.target = options.targetPath();
+        this.target = subtree.targetPath();
     }
 
     /** An anonymous caller gets no entry, because its address may be that of other clients too. */
@@ -67,7 +69,7 @@ final class SubtreeRestore {
     }
 
     /**
-     * Prints the plan, and executes it if the options confirm it.
+     * Prints the plan, and executes it if the settings confirm it.
      *
      * @param quotas the limits that the source has at or below the target, by the path of their znode
      * @throws RestoreException if the restore is incomplete
@@ -78,25 +80,25 @@ final class SubtreeRestore {
             throw new RestoreException("The parent " + parent + " of the target does not exist. Create it first.");
         }
         SubtreePlan plan;
-        try (SavedCopy copy = new SavedCopy(options.saveDir(), target)) {
+        try (SavedCopy copy = new SavedCopy(settings.saveDir(), target)) {
             PlanPolicy policy = new PlanPolicy(
-                    options.overwrites,
+                    subtree.overwrites(),
                     source.overwritesUpTo(),
-                    options.renumbers,
-                    options.extras(),
-                    options.counters,
+                    subtree.renumbers(),
+                    subtree.extras(),
+                    subtree.counters(),
                     source.later(),
                     true,
-                    options.isConfirmed ? copy : znode -> {});
+                    settings.isConfirmed() ? copy : znode -> {});
             plan = new SubtreePlanner(live.tree(), policy, acls, output.progress()).plan(source.root(), source.at());
             print(plan, source, quotas);
             Path file = copy.commit();
             if (file != null) {
                 output.line("Saved the znodes that are overwritten or deleted. To bring them back:");
-                output.line("  " + options.command("shell", live) + " import -o " + ShellWords.quoted(file));
+                output.line("  " + live.target().command("shell") + " import -o " + ShellWords.quoted(file));
             }
         }
-        if (options.isConfirmed) {
+        if (settings.isConfirmed()) {
             execute(plan, new PlanExecutor(live.tree(), plan, acls, output.progress()));
         } else {
             output.list("Cannot be restored", plan.problems);

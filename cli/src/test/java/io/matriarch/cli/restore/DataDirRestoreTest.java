@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.archive.LimitedVolume;
-import io.matriarch.cli.terminal.InterruptNotice;
-import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,14 +40,35 @@ class DataDirRestoreTest {
     }
 
     private void restore(FileSystem volume) throws IOException, InterruptedException {
-        PrintWriter out = new PrintWriter(text);
-        new DataDirRestore(
-                        volume,
-                        home,
-                        new RestoreOutput(out, new ProgressLine(out, false), new InterruptNotice("test", out), false))
-                .run(new DataTree(), 5);
+
+        new DataDirRestore(volume, home, new RecordedOutput()).run(new DataTree(), 5);
         assertThat(volume.list(home + "/version-2"))
                 .containsExactly("acceptedEpoch", "currentEpoch", "ensembleId", "snapshot.500000000");
         assertThat(home.resolve("restore.tmp")).doesNotExist();
+    }
+
+    private final class RecordedOutput implements RestoreOutput {
+        @Override
+        public void line(String line) {
+            text.append(line).append('\n');
+        }
+
+        @Override
+        public void warn(String warning) {
+            line(warning);
+        }
+
+        @Override
+        public void list(String heading, List<?> items) {
+            line(heading + items);
+        }
+
+        @Override
+        public Progress progress() {
+            return Progress.NONE;
+        }
+
+        @Override
+        public void enter(String state) {}
     }
 }
