@@ -16,14 +16,14 @@ import java.util.List;
 final class NextSteps {
     private static final int REPLACEMENTS = 2;
 
-    private final RecoveryText text;
+    private final RecoveryOutput output;
     private final LocalServer server;
     private final ServerConfig config;
     private final Member own;
     private int number;
 
-    NextSteps(RecoveryText text, LocalServer server) {
-        this.text = text;
+    NextSteps(RecoveryOutput output, LocalServer server) {
+        this.output = output;
         this.server = server;
         this.config = server.config();
         this.own = server.asOnlyMember();
@@ -31,7 +31,7 @@ final class NextSteps {
 
     /** Prints the steps. {@code isOnlyMember} says whether zoo.cfg has been rewritten. */
     void print(boolean isOnlyMember) {
-        text.paragraph("Next steps:");
+        output.paragraph("Next steps:");
         step(
                 "Stop the other survivors, and keep the lost servers from starting with their old data. Former members cannot join or"
                         + " overwrite this server, but a majority of them can still serve the old data to"
@@ -40,8 +40,8 @@ final class NextSteps {
         if (!isOnlyMember) {
             step("In " + server.zooCfg()
                     + " or its source, replace all server.N, group.N, weight.N and dynamicConfigFile lines with:");
-            text.literal("standaloneEnabled=false");
-            text.literal(lineOf(own));
+            output.literal("standaloneEnabled=false");
+            output.literal(lineOf(own));
             if (server.hasPendingMembers()) {
                 step("Delete " + server.zooCfg() + ".dynamic.next.");
             }
@@ -65,8 +65,8 @@ final class NextSteps {
 
     private void growByRestart(List<Member> added) {
         step("Put these lines in zoo.cfg on all three servers, in place of the other server.N lines:");
-        text.literal(publicLineOf(own));
-        added.forEach(member -> text.literal(lineOf(member)));
+        output.literal(publicLineOf(own));
+        added.forEach(member -> output.literal(lineOf(member)));
         step("Start server " + added.get(0).sid() + " only, and restart server " + own.sid()
                 + ". Wait until both are serving.");
         step("Start server " + added.get(1).sid() + ".");
@@ -78,16 +78,16 @@ final class NextSteps {
             members.add(member);
             step("Start server " + member.sid()
                     + " with reconfigEnabled=true, no dynamicConfigFile, and these lines in zoo.cfg:");
-            text.literal(publicLineOf(own));
-            members.forEach(one -> text.literal(lineOf(one)));
+            output.literal(publicLineOf(own));
+            members.forEach(one -> output.literal(lineOf(one)));
             step("When it is serving, add it. Use --auth for a user who may write /zookeeper/config:");
-            text.literal("matriarch shell --servers " + clientAddress() + " reconfig -add '" + lineOf(member) + "'");
+            output.literal("matriarch shell --servers " + clientAddress() + " reconfig -add '" + lineOf(member) + "'");
         }
     }
 
     private void keepMembers() {
         Path data = config.dataDir().resolve("version-2");
-        text.paragraph("To keep zoo.cfg unchanged instead, as on Kubernetes: after step 1, copy " + data
+        output.paragraph("To keep zoo.cfg unchanged instead, as on Kubernetes: after step 1, copy " + data
                 + " into the empty dataDir of every other member, and then start all servers in any order.");
     }
 
@@ -128,6 +128,6 @@ final class NextSteps {
     }
 
     private void step(String what) {
-        text.line(++number + ". " + what);
+        output.line(++number + ". " + what);
     }
 }

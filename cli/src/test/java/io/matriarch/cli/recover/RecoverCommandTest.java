@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.cli.archive.Archive;
 import io.matriarch.cli.archive.LimitedVolume;
+import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.recover.Site.Run;
 import io.matriarch.cli.restore.RestoreCommand;
+import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -17,7 +19,6 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -68,18 +69,23 @@ class RecoverCommandTest {
     void limitedVolume_warnsOnceButRealErrorsFail() throws Exception {
         try (Site site = new Site(directory, 3, 0)) {
             long lost = loseMajority(site);
-            ServerConfig config = ServerConfig.load(site.zooCfg(1));
-            List<String> warnings = new ArrayList<>();
-            LocalServer broken =
-                    new LocalServer(config, site.zooCfg(1), new LimitedVolume(LimitedVolume.BROKEN), warnings::add);
-            assertThatThrownBy(() -> broken.recoverDatabase(100)).hasMessageContaining(LimitedVolume.BROKEN);
-            LocalServer server = new LocalServer(
-                    config, site.zooCfg(1), new LimitedVolume(LimitedVolume.UNSUPPORTED), warnings::add);
-            server.recoverDatabase(100);
-            server.recoverMembership();
-            assertThat(warnings).hasSize(3);
+            StringWriter warnings = new StringWriter();
+            assertThatThrownBy(() -> recoverOn(new LimitedVolume(LimitedVolume.BROKEN), site.zooCfg(1), warnings))
+                    .hasMessageContaining(LimitedVolume.BROKEN);
+            recoverOn(new LimitedVolume(LimitedVolume.UNSUPPORTED), site.zooCfg(1), warnings);
+            assertThat(warnings.toString()).hasLineCount(3);
             site.serve(1);
             assertThat(site.create(1, "/new")).isGreaterThan(lost);
+        }
+    }
+
+    private static void recoverOn(LimitedVolume volume, Path zooCfg, StringWriter warnings) throws Exception {
+        RecoverySettings settings = new RecoverySettings(
+                zooCfg, ServerConfig.load(zooCfg), List.of(), List.of(), new Network(null, 1000), 0, false, true, true);
+        PrintWriter err = new PrintWriter(warnings);
+        try (InterruptNotice notice = new InterruptNotice("test", err)) {
+            new QuorumRecovery(settings, volume, new RecoveryPrinter(new PrintWriter(new StringWriter()), err, notice))
+                    .run();
         }
     }
 
