@@ -79,7 +79,7 @@ public final class Archive {
      * @throws ArchiveException if the source is none of these, or is a truncated or incomplete backup
      */
     public static Archive open(Path source, @Nullable Path logDir) throws IOException {
-        ToolConfig.Directories configured = ConfigArgument.directories(source);
+        ToolConfig.Directories configured = SourceConfig.directories(source);
         Path dataDir = configured == null ? source : configured.dataDir();
         Path logs = logDir != null ? logDir : configured == null ? source : configured.dataLogDir();
         if (FormerCopy.is(dataDir) && Files.isDirectory(dataDir)) {

@@ -1,23 +1,13 @@
 package io.matriarch.cli.archive;
 
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
-import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
-import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ToolConfig;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Resolves a zoo.cfg that is given in place of a data directory. */
+/** Resolves a command-line argument that may be a zoo.cfg instead of a data directory. */
 public final class ConfigArgument {
-    /** Kafka calls the file zookeeper.properties, and some distributions zookeeper.conf. */
-    private static final Pattern NAME = Pattern.compile(".*\\.(cfg|conf|properties)");
-
     private ConfigArgument() {}
 
     /**
@@ -27,46 +17,9 @@ public final class ConfigArgument {
      */
     public static ToolConfig.@Nullable Directories directories(CommandSpec spec, Path argument) {
         try {
-            return directories(argument);
+            return SourceConfig.directories(argument);
         } catch (ArchiveException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
-    }
-
-    public static boolean isConfig(Path argument) {
-        return Files.isRegularFile(argument)
-                && NAME.matcher(argument.toString()).matches();
-    }
-
-    /** Returns the client addresses of the servers that {@code argument} configures; empty if it is no such file, or has none. */
-    public static List<Address> clientAddresses(Path argument) {
-        try {
-            return isConfig(argument) ? EnsembleMembers.readOwnClients(argument) : List.of();
-        } catch (CannotVerifyException unusable) {
-            return List.of();
-        }
-    }
-
-    static ToolConfig.@Nullable Directories directories(Path argument) throws ArchiveException {
-        if (!isConfig(argument)) {
-            return null;
-        }
-        ToolConfig.Directories directories;
-        try {
-            directories = ToolConfig.directories(argument);
-        } catch (ConfigException e) {
-            throw new ArchiveException(String.valueOf(e.getMessage()), e);
-        }
-        for (Path directory : List.of(directories.dataDir(), directories.dataLogDir())) {
-            Path versioned = directory.resolve("version-2");
-            if (!Files.isDirectory(versioned)) {
-                throw new ArchiveException(
-                        argument + " refers to " + versioned.toAbsolutePath().normalize() + ", which is not a directory"
-                                + (directory.isAbsolute()
-                                        ? "; check that it is mounted and readable"
-                                        : "; run the command in the server's working directory"));
-            }
-        }
-        return directories;
     }
 }

@@ -17,12 +17,12 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Replays an archive and prints the changes that a query selects. */
@@ -42,7 +42,7 @@ final class HistoryScan implements Archive.Visitor {
     private final Query query;
     private final SessionClients clients;
     private final HistoryPrinter printer;
-    private final PrintWriter out;
+    private final BooleanSupplier isClosed;
     private final Progress progress;
     private final Incidents incidents = new Incidents();
     private final DeletionFinder deletions;
@@ -60,12 +60,12 @@ final class HistoryScan implements Archive.Visitor {
     private boolean hasExisted;
     private String configuration = "";
 
-    HistoryScan(Query query, SessionClients clients, HistoryPrinter printer, PrintWriter out, Progress progress) {
+    HistoryScan(Query query, SessionClients clients, HistoryOutput output) {
         this.query = query;
         this.clients = clients;
-        this.printer = printer;
-        this.out = out;
-        this.progress = progress;
+        this.printer = output.printer();
+        this.isClosed = output.isClosed();
+        this.progress = output.progress();
         this.deletions = new DeletionFinder(query.root, incidents::add);
     }
 
@@ -159,8 +159,7 @@ final class HistoryScan implements Archive.Visitor {
                     .forEach(path -> take(ZnodeChange.withSession(header, path), before, isInPeriod));
         }
         if (++transactions % TRANSACTIONS_PER_REPORT == 0) {
-            // This also flushes. An error means that the reader of a pipe has quit.
-            if (out.checkError()) {
+            if (isClosed.getAsBoolean()) {
                 return false;
             }
             progress.show(

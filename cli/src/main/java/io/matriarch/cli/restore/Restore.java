@@ -1,10 +1,10 @@
 package io.matriarch.cli.restore;
 
 import io.matriarch.cli.archive.Archive;
-import io.matriarch.cli.archive.ConfigArgument;
 import io.matriarch.cli.archive.FreshEpoch;
 import io.matriarch.cli.archive.Moment;
 import io.matriarch.cli.archive.RestorePoint;
+import io.matriarch.cli.archive.SourceConfig;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.subtree.LiveZnode;
@@ -74,7 +74,7 @@ final class Restore {
         RestorePoint point = resolve(archive);
         DataTree tree = archive.load(point.zxid());
         warnIfUncommitted(
-                point, new Network(null, OWN_SERVER_TIMEOUT_MILLIS), ConfigArgument.clientAddresses(settings.from()));
+                point, new Network(null, OWN_SERVER_TIMEOUT_MILLIS), SourceConfig.clientAddresses(settings.from()));
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
         int waitMillis = database.skipsWait() ? 0 : LeaseWait.requiredMillis(tree);
         RestoredTree.expireSessions(tree);

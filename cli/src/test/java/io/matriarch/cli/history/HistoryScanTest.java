@@ -2,7 +2,7 @@ package io.matriarch.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Acl;
@@ -29,9 +29,8 @@ class HistoryScanTest {
     private final HistoryScan scan = new HistoryScan(
             new HistoryScan.Query("/", true, new Period(null, null)),
             new SessionClients(),
-            new HistoryText(out, false, false, ZoneOffset.UTC),
-            out,
-            new ProgressLine(new PrintWriter(new StringWriter()), false));
+            new HistoryOutput(
+                    new HistoryText(out, false, false, ZoneOffset.UTC), note -> {}, Progress.NONE, () -> false));
 
     /** Returns the output for one transaction. */
     private String apply(long session, int type, TxnBody body) {
