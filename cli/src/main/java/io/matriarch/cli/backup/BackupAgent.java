@@ -3,7 +3,6 @@ package io.matriarch.cli.backup;
 import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
-import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
 import io.matriarch.cli.ensemble.observer.QuorumConnector;
 import io.matriarch.wire.MalformedException;
@@ -37,14 +36,14 @@ final class BackupAgent {
     private static final long MAX_DISK_RETRY_MILLIS = 300_000;
 
     private final BackupDirectory directory;
-    private final Source source;
+    private final BackupSource source;
     private final BackupSettings settings;
-    private final BackupReport report;
-    private final Consumer<BackupManifest> listener;
+    private final BackupListener listener;
+    private final Consumer<BackupManifest> onManifest;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile @Nullable ObserverConnection connection;
     private BackupCatalog catalog;
-    private @Nullable Target target;
+    private BackupSource.@Nullable Target target;
     private long lastLeader = -1;
     private boolean wantsTree;
     private boolean isTreeOnlyProof;
@@ -52,31 +51,22 @@ final class BackupAgent {
     private int failures;
     private int diskFailures;
 
-    /** The servers and the credentials for their quorum ports. */
-    record Target(EnsembleMembers members, QuorumConnector connector) {}
-
-    /** Finds the servers. It is called again after failures, because members and certificates change. */
-    @FunctionalInterface
-    interface Source {
-        Target find() throws CannotVerifyException;
-    }
-
-    /** Opens the backup. {@code listener} receives its manifest now and after each change. */
+    /** Opens the backup. {@code onManifest} receives its manifest now and after each change. */
     BackupAgent(
             BackupDirectory directory,
-            Source source,
+            BackupSource source,
             BackupSettings settings,
-            BackupReport report,
-            Consumer<BackupManifest> listener)
+            BackupListener listener,
+            Consumer<BackupManifest> onManifest)
             throws IOException {
         this.directory = directory;
         this.source = source;
         this.settings = settings;
-        this.report = report;
         this.listener = listener;
-        catalog = new BackupCatalog(directory, settings, report);
+        this.onManifest = onManifest;
+        catalog = new BackupCatalog(directory, settings, listener);
         catalog.deleteTemporary();
-        listener.accept(catalog.manifest());
+        onManifest.accept(catalog.manifest());
     }
 
     /**
@@ -95,7 +85,7 @@ final class BackupAgent {
             } catch (UncheckedIOException e) {
                 recoverDisk(e.getCause());
             } finally {
-                listener.accept(catalog.manifest());
+                onManifest.accept(catalog.manifest());
             }
         }
         if (!settings.isFollowing()) {
@@ -116,13 +106,13 @@ final class BackupAgent {
 
     /** Uses one connection to the leader. Returns whether a one-shot backup is complete. */
     private boolean attempt() throws CannotVerifyException, InterruptedException {
-        Target servers = target();
+        BackupSource.Target servers = target();
         long ownId = ThreadLocalRandom.current().nextLong(MIN_ID, 2 * MIN_ID);
         ObserverConnection leader =
                 ObserverConnection.join(inOrder(servers), ownId, servers.connector(), joined -> joined);
         connection = leader;
         lastLeader = leader.leaderSid();
-        BackupWriter writer = new BackupWriter(directory, catalog, settings, report);
+        BackupWriter writer = new BackupWriter(directory, catalog, settings, listener);
         // The connection closes first, so that the leader does not wait for the disk.
         try (writer;
                 leader) {
@@ -142,7 +132,7 @@ final class BackupAgent {
     /** Returns whether a one-shot backup has caught up. */
     private boolean transfer(ObserverConnection leader, BackupWriter writer, QuorumConnector connector)
             throws IOException, InterruptedException {
-        LeaderStream stream = new LeaderStream(leader, directory, catalog.manifest(), writer, report, settings);
+        LeaderStream stream = new LeaderStream(leader, directory, catalog.manifest(), writer, listener, settings);
         LeaderStream.Outcome outcome =
                 stream.synchronize(wantsTree, isTreeOnlyProof, inconsistentTrees >= MAX_INCONSISTENT_TREES);
         wantsTree = outcome != LeaderStream.Outcome.CURRENT;
@@ -161,18 +151,18 @@ final class BackupAgent {
                 failures = 0;
                 diskFailures = 0;
             }
-            listener.accept(catalog.manifest());
+            onManifest.accept(catalog.manifest());
         });
         return false;
     }
 
-    private Target target() throws CannotVerifyException {
-        Target known = target;
+    private BackupSource.Target target() throws CannotVerifyException {
+        BackupSource.Target known = target;
         if (known != null && failures % REDISCOVER_EVERY_FAILURES != REDISCOVER_EVERY_FAILURES - 1) {
             return known;
         }
         try {
-            Target found = source.find();
+            BackupSource.Target found = source.find();
             target = found;
             return found;
         } catch (CannotVerifyException e) {
@@ -184,7 +174,7 @@ final class BackupAgent {
     }
 
     /** Puts the previous leader last. If its host is down, connecting to it takes the whole timeout. */
-    private Map<Long, List<Address>> inOrder(Target servers) {
+    private Map<Long, List<Address>> inOrder(BackupSource.Target servers) {
         Map<Long, List<Address>> ordered = new LinkedHashMap<>(servers.members().quorumAddresses());
         List<Address> previous = ordered.remove(lastLeader);
         if (previous != null) {
@@ -198,20 +188,20 @@ final class BackupAgent {
         if (!settings.isFollowing() && failures >= MAX_ATTEMPTS_ONCE) {
             throw new BackupException(problem);
         } else if (settings.isFollowing() && stopped.getCount() > 0) {
-            report.retrying(problem, failures);
+            listener.retrying(problem, failures);
         }
         pause(failures > PROMPT_RETRIES ? SLOW_RETRY_MILLIS : doubled(FIRST_RETRY_MILLIS, failures, MAX_RETRY_MILLIS));
     }
 
     /** Returns to the state in the manifest on disk, and frees what space it can. */
     private void recoverDisk(@Nullable IOException failure) throws InterruptedException {
-        String problem = "cannot write to " + directory.root() + ": " + BackupReport.describe(failure)
+        String problem = "cannot write to " + directory.root() + ": " + FileErrors.describe(failure)
                 + ". What the backup already holds is intact. "
                 + (failure instanceof AccessDeniedException
                         ? BackupDirectory.ownerAdvice(directory.root())
                         : "Check the disk, free space, or lower --retain.");
         try {
-            catalog = new BackupCatalog(directory, settings, report);
+            catalog = new BackupCatalog(directory, settings, listener);
             catalog.reclaim();
         } catch (IOException e) {
             // Records after the listed ones may remain in the last log, and a new log would repeat them.
@@ -220,7 +210,7 @@ final class BackupAgent {
         if (!settings.isFollowing()) {
             throw new BackupException(problem);
         }
-        report.warning(problem + " Retrying.");
+        listener.warning(problem + " Retrying.");
         // Each retry may cost the leader a snapshot.
         pause(doubled(MAX_RETRY_MILLIS, ++diskFailures, MAX_DISK_RETRY_MILLIS));
     }

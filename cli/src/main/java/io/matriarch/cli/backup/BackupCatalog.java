@@ -23,7 +23,7 @@ final class BackupCatalog {
 
     private final BackupDirectory directory;
     private final LongSupplier clock;
-    private final BackupReport report;
+    private final BackupListener listener;
     private final long retainMillis;
     private BackupManifest manifest;
 
@@ -37,10 +37,10 @@ final class BackupCatalog {
      *
      * @throws BackupException if the backup is damaged
      */
-    BackupCatalog(BackupDirectory directory, BackupSettings settings, BackupReport report) throws IOException {
+    BackupCatalog(BackupDirectory directory, BackupSettings settings, BackupListener listener) throws IOException {
         this.directory = directory;
         this.clock = settings.clock();
-        this.report = report;
+        this.listener = listener;
         try {
             written = BackupManifest.read(directory.root());
             manifest = withoutPurged(written);
@@ -58,7 +58,7 @@ final class BackupCatalog {
             throw new BackupException(e.getMessage() + " To continue backing up, use a new directory.");
         }
         if (retainMillis == BackupManifest.NO_RETENTION) {
-            report.warning(
+            listener.warning(
                     "nothing expires, because the backup has no stored retention period. Specify --retain once.");
         }
         deleteUnlisted();
@@ -76,7 +76,7 @@ final class BackupCatalog {
         if (first == 0 || first == listed.snapshots().size()) {
             return listed;
         }
-        report.warning(
+        listener.warning(
                 "another program has deleted " + listed.snapshots().get(0).name() + " from " + directory.root()
                         + ". Only --retain may remove the files of a backup.");
         return Retention.startingAt(listed, first, clock.getAsLong());
@@ -120,16 +120,16 @@ final class BackupCatalog {
     private void write(BackupManifest next) throws IOException {
         directory.writeManifest(next);
         if (written.retainMillis() != BackupManifest.NO_RETENTION && written.retainMillis() != next.retainMillis()) {
-            report.retentionChanged(written.retainMillis(), next.retainMillis());
+            listener.retentionChanged(written.retainMillis(), next.retainMillis());
         } else if (written.retainMillis() != next.retainMillis()) {
-            report.retention(next.retainMillis());
+            listener.retention(next.retainMillis());
         }
         if (!written.snapshots().isEmpty()
                 && next.snapshots()
                         .get(0)
                         .zxid()
                         .isAfter(written.snapshots().get(0).zxid())) {
-            report.expired(written.snapshots().get(0), next.snapshots().get(0));
+            listener.expired(written.snapshots().get(0), next.snapshots().get(0));
         }
         written = next;
     }

@@ -1,29 +1,19 @@
 package io.matriarch.cli.backup;
 
-import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.LimitHints;
-import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
-import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
-import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
-import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
-import io.matriarch.cli.ensemble.observer.QuorumConnector;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.ShutdownHooks;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +46,9 @@ import picocli.CommandLine.Spec;
             "  matriarch backup --verify /backup/zk",
         })
 public final class BackupCommand implements Callable<Integer> {
+    /** The exit code when the servers hold another history than the backup. Supervisors should not restart the command. */
+    private static final int EXIT_FOREIGN = 3;
+
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
     private static final long STOP_TIMEOUT_SECONDS = 20;
     private static final long FOLLOW_MAX_AGE_MILLIS = 300_000;
@@ -73,8 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     private final FileSystem files;
     private final CountDownLatch finished = new CountDownLatch(1);
-    private volatile @Nullable BackupAgent agent;
-    private boolean hasMetricsFailed;
+    private volatile @Nullable BackupJob job;
 
     @Spec
     private CommandSpec spec;
@@ -193,11 +185,13 @@ public final class BackupCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (BackupException e) {
             report.error(String.valueOf(e.getMessage()));
-            return e.exitCode();
+            return switch (e.reason()) {
+                case FAILED -> ExitCode.SOFTWARE;
+                case INVALID_CONFIG -> ExitCode.USAGE;
+                case FOREIGN_HISTORY -> EXIT_FOREIGN;
+            };
         } catch (IOException e) {
-            boolean isDenied = e instanceof AccessDeniedException && target != null && Files.exists(target);
-            report.error(BackupReport.describe(e)
-                    + (isDenied ? ". " + BackupDirectory.ownerAdvice(Objects.requireNonNull(target)) : ""));
+            report.error(FileErrors.describe(e));
         } catch (InterruptedException e) {
             report.error("interrupted");
         } catch (OutOfMemoryError e) {
@@ -233,8 +227,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void write(Path root, BackupReport report) throws IOException, InterruptedException {
-        BackupAgent.Source source = source(report);
-        InetSocketAddress listenAddress = listenAddress();
+        BackupSource source = new BackupSource(configFile, servers.network(bindAddress), servers.named(), report);
         BackupSettings settings = new BackupSettings(
                 isFollowing,
                 allowsRestored,
@@ -242,86 +235,28 @@ public final class BackupCommand implements Callable<Integer> {
                 new Retention(retainMillis, !allowsRestored),
                 System::currentTimeMillis);
         long maxAge = maxAgeMillis != null ? maxAgeMillis : isFollowing ? FOLLOW_MAX_AGE_MILLIS : ONCE_MAX_AGE_MILLIS;
+        BackupJob created =
+                new BackupJob(source, settings, new BackupJob.Monitoring(listenAddress(), metricsFile, maxAge), report);
+        job = created;
         Thread hook = new Thread(this::stopAndWait, "backup-stop");
-        try (BackupDirectory directory = BackupDirectory.open(root, files, report::warning);
-                AgeMetrics metrics = new AgeMetrics(root, maxAge, metricsFile, System.currentTimeMillis())) {
-            BackupAgent created =
-                    new BackupAgent(directory, source, settings, report, manifest -> export(metrics, manifest, report));
-            agent = created;
-            if (listenAddress != null) {
-                listen(metrics, listenAddress, report);
-            }
-            ShutdownHooks.add(hook);
-            BackupManifest manifest = created.run();
-            if (!manifest.snapshots().isEmpty()) {
-                report.finished(root, manifest);
-            }
+        try {
+            created.run(root, files, () -> ShutdownHooks.add(hook));
         } finally {
             ShutdownHooks.remove(hook);
         }
     }
 
-    /** Returns the source of the servers. An unusable configuration is reported at once, because a retry would not help. */
-    private BackupAgent.Source source(BackupReport report) {
-        Network network = servers.network(bindAddress);
-        List<Address> named = servers.named();
-        Path config = configFile;
-        BackupAgent.Source source = () -> new BackupAgent.Target(
-                config != null ? EnsembleMembers.read(config) : members(named, network, report),
-                QuorumConnector.of(config, network));
+    private @Nullable Address listenAddress() {
         try {
-            if (config != null) {
-                source.find();
-            }
-            return source;
-        } catch (CannotVerifyException e) {
-            throw new BackupException(ExitCode.USAGE, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Reads the members with a session, which blocks during the wait after a restore. */
-    private static EnsembleMembers members(List<Address> named, Network network, BackupReport report)
-            throws CannotVerifyException {
-        Future<?> notice = new LeaseWaitProbe(network, named).reportIfSlow(report::warning);
-        try {
-            return EnsembleMembers.query(named, network);
-        } finally {
-            notice.cancel(false);
-        }
-    }
-
-    private @Nullable InetSocketAddress listenAddress() {
-        try {
-            return metricsAddress == null ? null : Address.parse(metricsAddress).resolve();
+            return metricsAddress == null ? null : Address.parse(metricsAddress);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--metrics: " + e.getMessage());
         }
     }
 
-    private void listen(AgeMetrics metrics, InetSocketAddress address, BackupReport report) {
-        try {
-            report.metricsAt("http://" + new Address(address.getHostString(), metrics.listen(address)) + "/metrics");
-        } catch (IOException e) {
-            throw new BackupException("cannot listen on " + metricsAddress + ": " + e.getMessage()
-                    + ". Choose another --metrics address.");
-        }
-    }
-
-    /** A failure to write the metrics does not stop the backup. The stale file makes the alert fire. */
-    private void export(AgeMetrics metrics, BackupManifest manifest, BackupReport report) {
-        try {
-            metrics.update(manifest);
-        } catch (IOException e) {
-            if (!hasMetricsFailed) {
-                report.warning("cannot write --metrics-file " + metricsFile + ": " + BackupReport.describe(e));
-            }
-            hasMetricsFailed = true;
-        }
-    }
-
     /** Stops a running backup and waits until it has published what it received. Thread-safe. */
     void stopAndWait() {
-        BackupAgent running = agent;
+        BackupJob running = job;
         if (running != null) {
             running.stop();
         }

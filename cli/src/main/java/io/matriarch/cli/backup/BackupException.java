@@ -1,24 +1,31 @@
 package io.matriarch.cli.backup;
 
+
 /** A failure that a retry cannot fix. The message gives the problem and the fix. */
 final class BackupException extends RuntimeException {
-    /** The exit code when the servers hold another history than the backup. Supervisors should not restart the command. */
-    static final int EXIT_FOREIGN = 3;
-
     private static final long serialVersionUID = 1L;
 
-    private final int exitCode;
+    private final Reason reason;
+
+    /** The kinds of failure that a supervisor treats differently. */
+    enum Reason {
+        FAILED,
+        /** The ensemble's configuration file is unusable. */
+        INVALID_CONFIG,
+        /** The servers hold another history than the backup. */
+        FOREIGN_HISTORY
+    }
 
     BackupException(String message) {
-        this(1, message);
+        this(Reason.FAILED, message);
     }
 
-    BackupException(int exitCode, String message) {
+    BackupException(Reason reason, String message) {
         super(message);
-        this.exitCode = exitCode;
+        this.reason = reason;
     }
 
-    int exitCode() {
-        return exitCode;
+    Reason reason() {
+        return reason;
     }
 }

@@ -27,7 +27,7 @@ final class BackupInspection {
     private final @Nullable Path logDir;
     private final Archive archive;
     private final @Nullable BackupFiles backup;
-    private final BackupReport report;
+    private final BackupListener listener;
     private final FileSystem files;
 
     /** The digest in each snapshot of a backup. */
@@ -35,10 +35,10 @@ final class BackupInspection {
 
     private long digests;
 
-    BackupInspection(Path source, @Nullable Path logDir, BackupReport report) throws IOException {
+    BackupInspection(Path source, @Nullable Path logDir, BackupListener listener) throws IOException {
         this.source = source;
         this.logDir = logDir;
-        this.report = report;
+        this.listener = listener;
         archive = Archive.open(source, logDir);
         backup = archive.backup();
         files = backup == null ? new RealFileSystem() : backup.view();
@@ -47,10 +47,10 @@ final class BackupInspection {
     /** Prints the restorable ranges. */
     void list() throws IOException {
         List<RestorableRange> ranges = archive.ranges();
-        archive.unusableSnapshots().forEach(report::warning);
+        archive.unusableSnapshots().forEach(listener::warning);
         long currentMillis = 0;
         if (backup != null) {
-            backup.notes().forEach(report::warning);
+            backup.notes().forEach(listener::warning);
             boolean isWhole = !backup.manifest()
                     .lastZxid()
                     .isAfter(ranges.get(ranges.size() - 1).last());
@@ -58,12 +58,12 @@ final class BackupInspection {
         }
         for (RestorableRange range : ranges) {
             if (range.problem() != null && !isPlannedEnd(range)) {
-                report.warning("the range ends at " + range.last() + ": " + range.problem());
+                listener.warning("the range ends at " + range.last() + ": " + range.problem());
             }
         }
-        report.ranges(ranges, currentMillis);
+        listener.ranges(ranges, currentMillis);
         if (backup != null && backup.manifest().retainMillis() != BackupManifest.NO_RETENTION) {
-            report.retention(backup.manifest().retainMillis());
+            listener.retention(backup.manifest().retainMillis());
         }
     }
 
@@ -94,13 +94,14 @@ final class BackupInspection {
         archive.scan(new SnapshotComparison());
         Recovered started = start();
         list();
-        report.verified(source, started.lastLogged().toString(), started.tree().nodeCount(), digests);
+        listener.verified(
+                source, started.lastLogged().toString(), started.tree().nodeCount(), digests);
     }
 
     private void checkSnapshots() throws IOException {
         for (StoredFile snapshot : archive.snapshots()) {
             SnapshotScan scan = SnapshotScan.read(
-                    files, snapshot, piece -> report.progress().show(() -> "reading " + snapshot.name()));
+                    files, snapshot, piece -> listener.progress().show(() -> "reading " + snapshot.name()));
             String problem = snapshot.path() + " is damaged: " + scan.damage();
             if (scan.damage() == null) {
                 snapshotDigests.put(snapshot.zxidOrZero(), scan.digest());
@@ -108,7 +109,7 @@ final class BackupInspection {
                 throw invalid(problem);
             } else {
                 // A server skips a snapshot that was copied while ZooKeeper was writing it.
-                report.warning(problem);
+                listener.warning(problem);
             }
         }
     }
@@ -129,7 +130,7 @@ final class BackupInspection {
     }
 
     private Recovered start() {
-        report.progress().show(() -> "starting as a server does");
+        listener.progress().show(() -> "starting as a server does");
         try {
             Recovered started = DryRecovery.run(files, archive.snapshots(), archive.logs());
             if (!started.isTrusted()) {
@@ -149,7 +150,7 @@ final class BackupInspection {
     private final class SnapshotComparison implements Archive.Visitor {
         @Override
         public boolean visit(Txn txn, DataTree before) {
-            report.progress().show(() -> "replayed the transactions up to " + before.lastApplied());
+            listener.progress().show(() -> "replayed the transactions up to " + before.lastApplied());
             return true;
         }
 

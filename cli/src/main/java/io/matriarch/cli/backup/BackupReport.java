@@ -11,19 +11,15 @@ import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Zxid;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The output of the backup command, as text or as one JSON object per line. In text, warnings and errors go to standard error. */
-final class BackupReport {
+final class BackupReport implements BackupListener {
     /** A lasting failure is reported again after this many retries. */
     private static final int REPEAT_EVERY = 120;
 
@@ -42,19 +38,21 @@ final class BackupReport {
         this.progress = new ProgressLine(err, Boolean.getBoolean("matriarch.terminal") && !isJson);
     }
 
-    Progress progress() {
+    @Override
+    public Progress progress() {
         return progress;
     }
 
-    void resumed(ObserverConnection leader, Zxid after) {
+    @Override
+    public void resumed(ObserverConnection leader, Zxid after) {
         print(
                 out,
                 leaderEvent("resumed", leader).put("after", after.toString()),
                 "resumed after " + after + " from " + nameOf(leader));
     }
 
-    /** {@code gapAfter} is the zxid after which transactions are missing, or {@link Zxid#NONE}. */
-    void receivedTree(ObserverConnection leader, DataTree tree, Zxid gapAfter) {
+    @Override
+    public void receivedTree(ObserverConnection leader, DataTree tree, Zxid gapAfter) {
         ObjectNode event = leaderEvent("tree", leader)
                 .put("zxid", tree.lastApplied().toString())
                 .put("znodes", tree.nodeCount());
@@ -66,14 +64,16 @@ final class BackupReport {
         print(out, event, text);
     }
 
-    void snapshot(BackupManifest.Snapshot snapshot) {
+    @Override
+    public void snapshot(BackupManifest.Snapshot snapshot) {
         print(
                 out,
                 event("snapshot").put("zxid", snapshot.zxid().toString()).put("sizeBytes", snapshot.sizeBytes()),
                 format("wrote %s (%,d bytes)", snapshot.name(), snapshot.sizeBytes()));
     }
 
-    void retentionChanged(long formerMillis, long retainMillis) {
+    @Override
+    public void retentionChanged(long formerMillis, long retainMillis) {
         print(
                 out,
                 event("retention").put("formerMillis", formerMillis).put("retainMillis", retainMillis),
@@ -81,8 +81,8 @@ final class BackupReport {
                         + TimeSpan.format(retainMillis));
     }
 
-    /** Reports that the backup now starts at {@code oldest} instead of {@code former}. */
-    void expired(BackupManifest.Snapshot former, BackupManifest.Snapshot oldest) {
+    @Override
+    public void expired(BackupManifest.Snapshot former, BackupManifest.Snapshot oldest) {
         ObjectNode event = event("expired")
                 .put("first", former.zxid().toString())
                 .put("from", timeOf(former.timeMillis()))
@@ -95,14 +95,16 @@ final class BackupReport {
                         + timeOf(oldest.timeMillis()) + " (" + oldest.zxid() + ")");
     }
 
-    void retention(long retainMillis) {
+    @Override
+    public void retention(long retainMillis) {
         print(
                 out,
                 event("retention").put("retainMillis", retainMillis),
                 "retention period: " + TimeSpan.format(retainMillis));
     }
 
-    void finished(Path directory, BackupManifest manifest) {
+    @Override
+    public void finished(Path directory, BackupManifest manifest) {
         String zxid = manifest.lastZxid().toString();
         print(
                 out,
@@ -110,12 +112,13 @@ final class BackupReport {
                 directory + " is current as of " + timeOf(manifest.currentMillis()) + ", zxid " + zxid);
     }
 
-    void metricsAt(String url) {
+    @Override
+    public void metricsAt(String url) {
         print(out, event("metrics").put("url", url), "serving metrics at " + url);
     }
 
-    /** Lists the ranges. {@code currentMillis} is the time until which the last state is known to have lasted, or 0. */
-    void ranges(List<RestorableRange> ranges, long currentMillis) {
+    @Override
+    public void ranges(List<RestorableRange> ranges, long currentMillis) {
         if (isJson) {
             for (RestorableRange range : ranges) {
                 ObjectNode event = event("range")
@@ -149,7 +152,8 @@ final class BackupReport {
         return ranges.stream().map(cell).toList();
     }
 
-    void verified(Path directory, String zxid, int znodes, long digests) {
+    @Override
+    public void verified(Path directory, String zxid, int znodes, long digests) {
         print(
                 out,
                 event("verified").put("zxid", zxid).put("znodes", znodes).put("digests", digests),
@@ -158,27 +162,20 @@ final class BackupReport {
                         directory, zxid, znodes, digests));
     }
 
-    void retrying(String problem, int failures) {
+    @Override
+    public void retrying(String problem, int failures) {
         if (failures == 1 || failures % REPEAT_EVERY == ELECTION_RETRIES) {
             warning(problem + "; retrying");
         }
     }
 
-    void warning(String message) {
+    @Override
+    public void warning(String message) {
         print(err, event("warning").put("message", message), "warning: " + message);
     }
 
     void error(String message) {
         print(err, event("error").put("message", message), "matriarch backup: " + message);
-    }
-
-    /** Describes a file error. The JDK's message for some of them is only the path. */
-    static String describe(@Nullable IOException failure) {
-        String message = String.valueOf(failure == null ? null : failure.getMessage());
-        if (failure instanceof AccessDeniedException) {
-            return message + ": permission denied";
-        }
-        return failure instanceof NoSuchFileException ? message + ": no such file or directory" : message;
     }
 
     private static ObjectNode event(String kind) {

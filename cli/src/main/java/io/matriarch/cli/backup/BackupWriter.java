@@ -30,7 +30,7 @@ final class BackupWriter implements AutoCloseable {
     private final BackupDirectory directory;
     private final BackupCatalog catalog;
     private final BackupSettings settings;
-    private final BackupReport report;
+    private final BackupListener listener;
     private EnsembleId ensemble;
     private Zxid last;
     private long currentMillis;
@@ -46,11 +46,11 @@ final class BackupWriter implements AutoCloseable {
         void run() throws IOException;
     }
 
-    BackupWriter(BackupDirectory directory, BackupCatalog catalog, BackupSettings settings, BackupReport report) {
+    BackupWriter(BackupDirectory directory, BackupCatalog catalog, BackupSettings settings, BackupListener listener) {
         this.directory = directory;
         this.catalog = catalog;
         this.settings = settings;
-        this.report = report;
+        this.listener = listener;
         this.ensemble = catalog.manifest().ensemble();
         this.last = catalog.manifest().lastZxid();
         this.currentMillis = catalog.manifest().currentMillis();
@@ -127,7 +127,7 @@ final class BackupWriter implements AutoCloseable {
         }
         if (directory.freeBytes() < neededBytes) {
             postponedMillis = settings.clock().getAsLong() + POSTPONE_MILLIS;
-            report.warning("postponed a snapshot, because " + directory.root() + " has less than " + neededBytes
+            listener.warning("postponed a snapshot, because " + directory.root() + " has less than " + neededBytes
                     + " bytes free. Free space, or lower --retain.");
             return;
         }
@@ -153,7 +153,7 @@ final class BackupWriter implements AutoCloseable {
             closeLog();
         }
         if (snapshot != null) {
-            report.snapshot(snapshot);
+            listener.snapshot(snapshot);
         }
         return true;
     }
@@ -165,7 +165,7 @@ final class BackupWriter implements AutoCloseable {
             directory.publish(snapshot.name());
             return snapshot;
         } catch (ArchiveException e) {
-            report.warning(
+            listener.warning(
                     "cannot build a snapshot from the backup's files; requesting the leader's tree. " + e.getMessage());
             needsTree = true;
             return null;
@@ -196,7 +196,7 @@ final class BackupWriter implements AutoCloseable {
     /** Waits for a running snapshot. The next checkpoint publishes it. */
     void awaitSnapshot() {
         if (job != null) {
-            job.await(report.progress());
+            job.await(listener.progress());
         }
     }
 

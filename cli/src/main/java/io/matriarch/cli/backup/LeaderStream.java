@@ -32,7 +32,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
     private final BackupDirectory directory;
     private final BackupManifest manifest;
     private final BackupWriter writer;
-    private final BackupReport report;
+    private final BackupListener listener;
     private final LongSupplier clock;
     private final boolean allowsRestored;
 
@@ -66,13 +66,13 @@ final class LeaderStream implements ObserverConnection.SyncListener {
             BackupDirectory directory,
             BackupManifest manifest,
             BackupWriter writer,
-            BackupReport report,
+            BackupListener listener,
             BackupSettings settings) {
         this.connection = connection;
         this.directory = directory;
         this.manifest = manifest;
         this.writer = writer;
-        this.report = report;
+        this.listener = listener;
         this.clock = settings.clock();
         this.allowsRestored = settings.allowsRestored();
     }
@@ -93,7 +93,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
             tree = new DataTree();
         }
         try {
-            if (!connection.synchronize(from, this, report.progress()) || overlap != null) {
+            if (!connection.synchronize(from, this, listener.progress()) || overlap != null) {
                 return Outcome.DIVERGED;
             } else if (isUnproven) {
                 return Outcome.UNPROVEN;
@@ -104,7 +104,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         DataTree received = tree;
         tree = null;
         if (received == null) {
-            report.resumed(connection, manifest.lastZxid());
+            listener.resumed(connection, manifest.lastZxid());
         } else if (!isConsistent(received) && !acceptsInconsistent) {
             return Outcome.INCONSISTENT;
         } else {
@@ -171,7 +171,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
             throw new DivergedException();
         }
         isUnproven = false;
-        report.progress().show(() -> "received the transactions up to " + entry.zxid());
+        listener.progress().show(() -> "received the transactions up to " + entry.zxid());
     }
 
     @Override
@@ -188,14 +188,14 @@ final class LeaderStream implements ObserverConnection.SyncListener {
 
     private void startRange(DataTree received, boolean isWanted) {
         if (!isConsistent(received)) {
-            report.warning("the leader's tree does not match its own digest; run matriarch ensemble verify");
+            listener.warning("the leader's tree does not match its own digest; run matriarch ensemble verify");
         }
         received.advanceTo(Zxid.of(connection.epoch(), 0));
         try {
             String conflict = Lineage.conflict(directory, manifest, connection.ensemble(), received, allowsRestored);
             if (conflict != null) {
                 throw new BackupException(
-                        BackupException.EXIT_FOREIGN,
+                        BackupException.Reason.FOREIGN_HISTORY,
                         "refusing to add to " + directory.root() + ": " + conflict
                                 + ". The backup is unchanged. Check the"
                                 + " addresses, restore the servers from this backup, or back them up to a new directory.");
@@ -205,10 +205,10 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         }
         boolean isKnown = received.lastApplied().equals(manifest.lastZxid());
         if (isKnown && !isWanted) {
-            report.resumed(connection, manifest.lastZxid());
+            listener.resumed(connection, manifest.lastZxid());
             return;
         }
-        report.receivedTree(connection, received, isKnown ? Zxid.NONE : manifest.lastZxid());
+        listener.receivedTree(connection, received, isKnown ? Zxid.NONE : manifest.lastZxid());
         writer.startRange(received, clock.getAsLong());
     }
 

@@ -204,8 +204,8 @@ class BackupWriterTest {
         history.stream(root, TestDisk.healthy(), 2, () -> {});
         var before = BackupRun.contentOf(root);
         try (BackupDirectory opened = BackupDirectory.open(root, TestDisk.healthy(), warning -> {})) {
-            BackupCatalog catalog = new BackupCatalog(opened, history.settings, history.report);
-            try (BackupWriter writer = new BackupWriter(opened, catalog, history.settings, history.report)) {
+            BackupCatalog catalog = new BackupCatalog(opened, history.settings, history.listener);
+            try (BackupWriter writer = new BackupWriter(opened, catalog, history.settings, history.listener)) {
                 writer.append(history.next(), history.nowMillis);
             }
         }
@@ -214,7 +214,7 @@ class BackupWriterTest {
 
     /** Verifies a backup, compares its newest state with the history, and returns that state's zxid. */
     private static Zxid verify(Path root, ScriptedHistory history) throws Exception {
-        new BackupInspection(root, null, history.report).verify();
+        new BackupInspection(root, null, history.listener).verify();
         Archive archive = Archive.open(root);
         RestorableRange newest = archive.ranges().get(archive.ranges().size() - 1);
         assertThat(archive.load(newest.last()).digest()).isEqualTo(history.digests.get(newest.last()));

@@ -17,8 +17,6 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,8 +30,7 @@ final class ScriptedHistory {
     final Map<Zxid, Long> digests = new HashMap<>();
 
     final BackupSettings settings;
-    final BackupReport report =
-            new BackupReport(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()), false);
+    final BackupListener listener = new BackupListener() {};
     long nowMillis = 1_700_000_000_000L;
 
     /** The error of the backup's clock. */
@@ -74,9 +71,9 @@ final class ScriptedHistory {
     BackupManifest stream(Path root, FileSystem files, int transactions, Runnable afterEach) throws IOException {
         epoch++;
         try (BackupDirectory directory = BackupDirectory.open(root, files, warning -> {})) {
-            BackupCatalog catalog = new BackupCatalog(directory, settings, report);
+            BackupCatalog catalog = new BackupCatalog(directory, settings, listener);
             catalog.deleteTemporary();
-            try (BackupWriter writer = new BackupWriter(directory, catalog, settings, report)) {
+            try (BackupWriter writer = new BackupWriter(directory, catalog, settings, listener)) {
                 if (!writer.last().equals(last())) {
                     next();
                     writer.startRange(copyOfTree(), nowMillis + skewMillis);
