@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Routes requests under {@code /api/v1/}. Handlers run on worker threads and may block on the servers. */
@@ -108,7 +107,7 @@ final class Api {
      * @param body the result of {@link #body}
      */
     HttpAnswer answer(String what, HttpRequest request, Bytes body) throws InterruptedException {
-        String path = parameter(request, "path", "/");
+        String path = RequestParameters.parameter(request, "path", "/");
         try {
             return isRead(request) ? read(what, path, request) : json(200, write(what, path, request, body));
         } catch (ApiException e) {
@@ -120,9 +119,9 @@ final class Api {
 
     private JsonNode write(String what, String path, HttpRequest request, Bytes body)
             throws ApiException, KeeperException, InterruptedException {
-        requirePath(path);
+        RequestParameters.requirePath(path);
         if (what.equals("sessions") && request.method().equals("DELETE")) {
-            return clients.end(credentials(request), parameter(request, "session", ""));
+            return clients.end(credentials(request), RequestParameters.parameter(request, "session", ""));
         }
         try (SessionPool.Session session = callers.session(credentials(request))) {
             return writes.answer(session.client(), what, path, request, body);
@@ -135,7 +134,7 @@ final class Api {
         if (told != null) {
             return json(request, told);
         }
-        requirePath(path);
+        RequestParameters.requirePath(path);
         if (what.equals("events")) {
             return events(path, request);
         }
@@ -148,7 +147,7 @@ final class Api {
             throws ApiException, KeeperException, InterruptedException {
         String election = request.parameter("leader");
         if (election != null) {
-            requirePath(election);
+            RequestParameters.requirePath(election);
             return streams.leadership(reader(request), election);
         } else if (request.parameter("path") == null) {
             return streams.elections();
@@ -181,8 +180,8 @@ final class Api {
 
     private JsonNode sessions(HttpRequest request) throws ApiException, InterruptedException {
         Clients.Query query = new Clients.Query(
-                parameter(request, "find", ""),
-                count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),
+                RequestParameters.parameter(request, "find", ""),
+                RequestParameters.count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),
                 "true".equals(request.parameter("watches")));
         VisiblePaths visible = new VisiblePaths(callers, reader(request));
         return withOmission(clients.json(query, visible).put("mayEnd", mayWrite && clients.mayEnd()), visible);
@@ -197,10 +196,10 @@ final class Api {
     }
 
     private JsonNode load(HttpRequest request) throws ApiException, InterruptedException {
-        int limit = count(request, "limit", 10, EnsembleLoad.MAX_ROWS);
+        int limit = RequestParameters.count(request, "limit", 10, EnsembleLoad.MAX_ROWS);
         Usage.Measure measure;
         try {
-            measure = EnsembleLoad.measure(parameter(request, "sort", "requests"));
+            measure = EnsembleLoad.measure(RequestParameters.parameter(request, "sort", "requests"));
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest("sort: " + e.getMessage());
         }
@@ -218,8 +217,10 @@ final class Api {
         }
         return place.run(
                 new Playground.Ensemble(
-                        number(request, "seed", 1), number(request, "servers", 5), number(request, "clients", 0)),
-                parameter(request, "happenings", ""),
+                        RequestParameters.number(request, "seed", 1),
+                        RequestParameters.number(request, "servers", 5),
+                        RequestParameters.number(request, "clients", 0)),
+                RequestParameters.parameter(request, "happenings", ""),
                 request.parameter("election"));
     }
 
@@ -233,7 +234,7 @@ final class Api {
 
     private HttpAnswer look(String what, String path, HttpRequest request, BatchClient client)
             throws ApiException, KeeperException, InterruptedException {
-        boolean isRaw = parameter(request, "raw", "false").equals("true");
+        boolean isRaw = RequestParameters.parameter(request, "raw", "false").equals("true");
         return switch (what) {
             case "znode" -> isRaw ? raw(client.getData(path, false, null)) : json(request, znodes.one(client, path));
             case "znodes" ->
@@ -244,17 +245,20 @@ final class Api {
                                 request::reserveMemory,
                                 path,
                                 new Znodes.Page(
-                                        number(request, "limit", 100),
+                                        RequestParameters.number(request, "limit", 100),
                                         request.parameter("after"),
-                                        parameter(request, "find", ""),
-                                        parameter(request, "data", "false").equals("true"))));
+                                        RequestParameters.parameter(request, "find", ""),
+                                        RequestParameters.parameter(request, "data", "false")
+                                                .equals("true"))));
             case "history" ->
                 json(
                         request,
                         history.page(
                                 client, reader(request), path, request.parameter("until"), request::reserveMemory));
             case "history/data" ->
-                json(request, history.data(client, reader(request), path, parameter(request, "zxid", "")));
+                json(
+                        request,
+                        history.data(client, reader(request), path, RequestParameters.parameter(request, "zxid", "")));
             case "candidates" ->
                 json(
                         request,
@@ -303,36 +307,6 @@ final class Api {
                     CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
         }
         return List.of(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
-    }
-
-    static void requirePath(String path) throws ApiException {
-        try {
-            PathUtils.validatePath(path);
-        } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest("path: " + e.getMessage());
-        }
-    }
-
-    private static String parameter(HttpRequest request, String name, String otherwise) {
-        String value = request.parameter(name);
-        return value == null ? otherwise : value;
-    }
-
-    static int number(HttpRequest request, String name, int otherwise) throws ApiException {
-        String text = parameter(request, name, Integer.toString(otherwise));
-        try {
-            return Integer.parseInt(text);
-        } catch (NumberFormatException e) {
-            throw ApiException.badRequest(name + " must be an integer, not '" + text + "'");
-        }
-    }
-
-    private static int count(HttpRequest request, String name, int otherwise, int max) throws ApiException {
-        int count = number(request, name, otherwise);
-        if (count < 1 || count > max) {
-            throw ApiException.badRequest(name + " must be between 1 and " + max + ", not " + count);
-        }
-        return count;
     }
 
     // --- responses ---

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the web page and the API for one ensemble. It stops polling the servers for history an hour after the last request. */
-public final class Console implements HttpHandler, AutoCloseable {
+final class Console implements HttpHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final int THREADS = 8;
     private static final int MAX_WAITING = 64;

@@ -3,25 +3,13 @@ package io.matriarch.cli.console;
 import io.matriarch.cli.contact.Credentials;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
-import io.matriarch.server.config.KeyStoreFile;
-import io.matriarch.server.config.QuorumTls;
-import io.matriarch.server.http.HttpPort;
-import io.matriarch.server.http.HttpServer;
-import io.matriarch.server.link.Gate;
-import io.matriarch.server.tls.OperatorTls;
-import io.matriarch.server.tls.TlsContext;
 import io.matriarch.server.tls.TlsException;
 import io.matriarch.wire.election.HostPort;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -48,8 +36,6 @@ import picocli.CommandLine.Spec;
             "  matriarch console --servers zk1:2181 --address 0.0.0.0 --password /run/secrets/console",
         })
 public final class ConsoleCommand implements Callable<Integer> {
-    private static final int DETECTION_MILLIS = 5000;
-    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 
     @Spec
     private CommandSpec spec;
@@ -101,34 +87,45 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Missing required option --servers");
         }
         String password = secret("--password", passwordSource);
-        boolean isLocal = RequestFilter.isLoopback(address);
+        boolean isLocal = StandaloneConsole.isLocal(address);
         if (!isLocal && password == null && keyStore == null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--address " + address + " would expose all data to the network: add --password, --tls or both");
         }
         Network network = servers.network(null);
-        HttpServer http = new HttpServer("matriarch-console-http");
         String title = name == null ? servers.named().get(0).toString() : name;
-        try (Console console = new Console(
-                network, servers.named(), title, "", new RequestFilter(keyStore != null, password), mayWrite, null)) {
-            HttpPort where = new HttpPort("console port", address, port, HttpPort.DEFAULT_IDLE_MILLIS, gate());
-            int bound = http.listen(where, console).join().getPort();
+        StandaloneConsole.Settings settings = new StandaloneConsole.Settings(
+                network,
+                servers.named(),
+                title,
+                password,
+                keyStore,
+                keyStore == null ? null : secret("--tls-password", keyPasswordSource),
+                mayWrite);
+        try (StandaloneConsole console = new StandaloneConsole(settings, this::warnOfTls)) {
+            int bound = console.listen(address, port);
             tell(new HostPort(address, bound), password != null);
             new CountDownLatch(1).await();
             return ExitCode.OK;
         } catch (CompletionException e) {
             throw new ParameterException(
                     spec.commandLine(), String.valueOf(e.getCause().getMessage()));
-        } finally {
-            http.close();
+        } catch (TlsException e) {
+            throw new ParameterException(spec.commandLine(), "--tls: " + e.getMessage());
         }
+    }
+
+    private void warnOfTls(String warning) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("WARNING: --tls: " + warning);
+        err.flush();
     }
 
     private void tell(HostPort where, boolean hasPassword) {
         PrintWriter out = spec.commandLine().getOut();
         out.println((keyStore == null ? "http://" : "https://") + where + "/");
-        if (!RequestFilter.isLoopback(address)) {
+        if (!StandaloneConsole.isLocal(address)) {
             out.println("The console is reachable from the network: "
                     + (hasPassword
                             ? "anyone with the password can read all data"
@@ -136,43 +133,6 @@ public final class ConsoleCommand implements Callable<Integer> {
                     + (keyStore == null ? ", and traffic is sent in plaintext" : "") + ".");
         }
         out.flush();
-    }
-
-    private Gate gate() {
-        Path file = keyStore;
-        if (file == null) {
-            return Gate.OPEN;
-        }
-        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-        KeyStoreFile.Type type = name.endsWith(".pem")
-                ? KeyStoreFile.Type.PEM
-                : name.endsWith(".jks") ? KeyStoreFile.Type.JKS : KeyStoreFile.Type.PKCS12;
-        String password = secret("--tls-password", keyPasswordSource);
-        KeyStoreFile store = new KeyStoreFile(file, password == null ? "" : password, type);
-        QuorumTls tls = new QuorumTls(
-                true,
-                false,
-                store,
-                store,
-                List.of("TLSv1.3", "TLSv1.2"),
-                List.of(),
-                QuorumTls.ClientAuth.NONE,
-                false,
-                false,
-                false,
-                QuorumTls.Revocation.UNCHECKED,
-                DETECTION_MILLIS,
-                false);
-        try {
-            TlsContext context = new TlsContext(tls);
-            PrintWriter err = spec.commandLine().getErr();
-            Stream.concat(context.warnings(Instant.now(), EXPIRY_NOTICE).stream(), context.notices().stream())
-                    .forEach(warning -> err.println("WARNING: --tls: " + warning));
-            err.flush();
-            return new OperatorTls(context, () -> {});
-        } catch (TlsException e) {
-            throw new ParameterException(spec.commandLine(), "--tls: " + e.getMessage());
-        }
     }
 
     /**

@@ -93,7 +93,7 @@ final class Writes {
         if (request.parameter("version") == null) {
             throw ApiException.badRequest("version is missing: pass the expected version, or -1 for any");
         }
-        return Api.number(request, "version", -1);
+        return RequestParameters.number(request, "version", -1);
     }
 
     /** Ephemeral znodes are not offered: they would belong to the console's short-lived session. */
@@ -198,7 +198,7 @@ final class Writes {
 
     private static Op op(JsonNode one) throws ApiException {
         String path = one.path("path").asText();
-        Api.requirePath(path);
+        RequestParameters.requirePath(path);
         boolean isCreation = one.path("op").asText().equals("create");
         if (!isCreation && !one.path("version").canConvertToInt()) {
             throw ApiException.badRequest(
