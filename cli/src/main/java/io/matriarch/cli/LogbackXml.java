@@ -141,6 +141,7 @@ final class LogbackXml {
     }
 
     private Logger log() {
-        return context.getLogger(LogbackXml.class);
+        // Logging configurations refer to this name.
+        return context.getLogger("io.matriarch.cli.LogbackXml");
     }
 }

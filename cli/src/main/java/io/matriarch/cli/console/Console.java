@@ -27,7 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /** Serves the web page and the API for one ensemble. It stops polling the servers for history an hour after the last request. */
 final class Console implements HttpHandler, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+    /** Logging configurations refer to this name. */
+    private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.cli.console.Console");
+
     private static final int THREADS = 8;
     private static final int MAX_WAITING = 64;
     private static final int TICK_SECONDS = 10;

@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /** Handles the API's write requests. Updates and deletes carry the expected version to prevent lost updates; -1 matches any version. */
 final class Writes {
-    private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
+    /** Logging configurations refer to this name. */
+    private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.cli.console.Writes");
 
     /** This many operations fit into one transaction with the server's default limits. */
     private static final int MAX_MULTI_OPS = 1000;
