@@ -16,28 +16,16 @@ interface HistoryPrinter {
     }
 
     /** Prints nothing, for a scan that only collects the summary. */
-    HistoryPrinter SILENT = new HistoryPrinter() {
-        @Override
-        public void range(RestorableRange range) {}
-
-        @Override
-        public void gap(RestorableRange range, String problem) {}
-
-        @Override
-        public void change(ZnodeChange change, Previous previous, @Nullable SessionClient client) {}
-
-        @Override
-        public void incident(Incident incident, @Nullable SessionClient client, String command) {}
-    };
+    HistoryPrinter SILENT = new HistoryPrinter() {};
 
     /** Prints the start of a stretch of history without a gap. */
-    void range(RestorableRange range);
+    default void range(RestorableRange range) {}
 
     /** Prints the reason why the history after {@code range} is missing. */
-    void gap(RestorableRange range, String problem);
+    default void gap(RestorableRange range, String problem) {}
 
-    void change(ZnodeChange change, Previous previous, @Nullable SessionClient client);
+    default void change(ZnodeChange change, Previous previous, @Nullable SessionClient client) {}
 
     /** Prints a deletion or an overwrite, and the command that undoes it. */
-    void incident(Incident incident, @Nullable SessionClient client, String command);
+    default void incident(Incident incident, @Nullable SessionClient client, String command) {}
 }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.backup;
 
-import static io.matriarch.cli.backup.BackupRun.contentOf;
 import static io.matriarch.cli.backup.BackupRun.expect;
+import static io.matriarch.cli.backup.TestDisk.contentOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

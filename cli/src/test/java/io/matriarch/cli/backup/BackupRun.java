@@ -4,20 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** One run of the backup command on its own thread. */
@@ -67,17 +61,6 @@ final class BackupRun implements AutoCloseable {
                     .isTrue();
             LockSupport.parkNanos(20_000_000);
         }
-    }
-
-    /** Returns a hash of each file below {@code directory}. */
-    static Map<Path, Integer> contentOf(Path directory) throws IOException {
-        Map<Path, Integer> content = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                content.put(file, Arrays.hashCode(Files.readAllBytes(file)));
-            }
-        }
-        return content;
     }
 
     @Override

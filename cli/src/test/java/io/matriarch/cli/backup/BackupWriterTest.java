@@ -202,14 +202,14 @@ class BackupWriterTest {
         ScriptedHistory history = new ScriptedHistory(100, 100);
         Path root = directory.resolve("backup");
         history.stream(root, TestDisk.healthy(), 2, () -> {});
-        var before = BackupRun.contentOf(root);
+        var before = TestDisk.contentOf(root);
         try (BackupDirectory opened = BackupDirectory.open(root, TestDisk.healthy(), warning -> {})) {
             BackupCatalog catalog = new BackupCatalog(opened, history.settings, history.listener);
             try (BackupWriter writer = new BackupWriter(opened, catalog, history.settings, history.listener)) {
                 writer.append(history.next(), history.nowMillis);
             }
         }
-        assertThat(BackupRun.contentOf(root)).isEqualTo(before);
+        assertThat(TestDisk.contentOf(root)).isEqualTo(before);
     }
 
     /** Verifies a backup, compares its newest state with the history, and returns that state's zxid. */

@@ -4,6 +4,12 @@ import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.RealFileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The real file system without fsync. A hook runs before each change, and in the middle of each write, and may fail it. */
 final class TestDisk extends ForwardingFileSystem {
@@ -56,5 +62,16 @@ final class TestDisk extends ForwardingFileSystem {
     @Override
     public void forceDirectory(String directory) throws IOException {
         hook.before(false);
+    }
+
+    /** Returns a hash of each file below {@code directory}. */
+    static Map<Path, Integer> contentOf(Path directory) throws IOException {
+        Map<Path, Integer> content = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                content.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return content;
     }
 }

@@ -2,16 +2,11 @@ package io.matriarch.cli.disk;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import picocli.CommandLine;
 
 /** A data directory that an Apache ZooKeeper 3.9.5 server wrote, to look at and to damage; see storage's tests. */
 public record ApacheDirectory(Path version2) {
@@ -46,23 +41,5 @@ public record ApacheDirectory(Path version2) {
         byte[] bytes = bytes(name);
         bytes[at] ^= 1;
         Files.write(file(name), bytes);
-    }
-
-    /** What a command printed, and its exit code. */
-    record Outcome(int exit, List<String> out, String err) {
-        /** Lines about what is wrong. */
-        List<String> wrong() {
-            return out.stream().filter(line -> line.startsWith("WRONG:")).toList();
-        }
-    }
-
-    static Outcome run(Callable<Integer> command, Object... args) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exit = new CommandLine(command)
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(Stream.of(args).map(Object::toString).toArray(String[]::new));
-        return new Outcome(exit, out.toString().lines().toList(), err.toString());
     }
 }

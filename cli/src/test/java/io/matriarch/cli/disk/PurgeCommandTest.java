@@ -2,7 +2,6 @@ package io.matriarch.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.disk.ApacheDirectory.Outcome;
 import io.matriarch.server.DirectoryLocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,7 @@ class PurgeCommandTest {
     private Path dir;
 
     private static Outcome purge(Object... args) {
-        return ApacheDirectory.run(new PurgeCommand(), args);
+        return Outcome.run(new PurgeCommand(), args);
     }
 
     /** Beside what Apache wrote, older copies of its snapshot, the newest of them 0x4. */

@@ -1,9 +1,8 @@
 package io.matriarch.cli.disk;
 
-import static io.matriarch.cli.disk.ApacheDirectory.run;
+import static io.matriarch.cli.disk.Outcome.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.disk.ApacheDirectory.Outcome;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.disk.ApacheDirectory.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,7 @@ class SnapshotCommandTest {
     }
 
     private static Outcome snapshot(Object... args) {
-        return ApacheDirectory.run(new SnapshotCommand(), args);
+        return Outcome.run(new SnapshotCommand(), args);
     }
 
     @ParameterizedTest

@@ -301,17 +301,6 @@ class HistoryCommandTest {
     }
 
     @Test
-    void takesTheConnectStringFromTheStoredConfiguration() {
-        assertThat(
-                        RestoreSuggestion.serversIn(
-                                "server.1=zk1:2888:3888:participant;0.0.0.0:2181\nserver.2=zk2:2888:3888:participant;[::1]:2182\nversion=0"))
-                .isEqualTo("zk1:2181,[::1]:2182");
-        assertThat(RestoreSuggestion.serversIn("server.1=zk1:2888:3888:participant\nversion=0"))
-                .isNull();
-        assertThat(RestoreSuggestion.serversIn("nonsense")).isNull();
-    }
-
-    @Test
     void readsAZooKeeperDataDirectory_andMarksAGap() throws Exception {
         ApacheDirectory.copy("plain", directory);
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
+import io.matriarch.server.history.SessionClient;
+import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.CloseSessionTxn;
@@ -16,21 +18,25 @@ import io.matriarch.wire.txn.DeleteTxn;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnBody;
 import io.matriarch.wire.txn.TxnHeader;
-import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Deletions whose transaction does not tell the whole story. */
 class HistoryScanTest {
     private final StringWriter text = new StringWriter();
-    private final PrintWriter out = new PrintWriter(text);
+    private final HistoryPrinter printer = new HistoryPrinter() {
+        @Override
+        public void change(ZnodeChange change, Previous previous, @Nullable SessionClient client) {
+            text.append(change.operation() + " " + change.path() + " " + change.detail() + " by "
+                    + change.header().clientId());
+        }
+    };
     private final DataTree tree = new DataTree();
     private final HistoryScan scan = new HistoryScan(
             new HistoryScan.Query("/", true, new Period(null, null)),
             new SessionClients(),
-            new HistoryOutput(
-                    new HistoryText(out, false, false, ZoneOffset.UTC), note -> {}, Progress.NONE, () -> false));
+            new HistoryOutput(printer, note -> {}, Progress.NONE, () -> false));
 
     /** Returns the output for one transaction. */
     private String apply(long session, int type, TxnBody body) {
@@ -46,8 +52,8 @@ class HistoryScanTest {
         apply(1, OpCode.CREATE_CONTAINER, new CreateContainerTxn("/c", null, Acl.OPEN, 1));
         apply(1, OpCode.CREATE_TTL, new CreateTtlTxn("/t", null, Acl.OPEN, 2, 100));
 
-        assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/c"))).contains("(empty container)", "the server");
-        assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/t"))).contains("(TTL expired)");
+        assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/c"))).isEqualTo("DELETE /c EMPTY_CONTAINER by 0");
+        assertThat(apply(0, OpCode.DELETE_CONTAINER, new DeleteTxn("/t"))).isEqualTo("DELETE /t TTL_EXPIRED by 0");
         assertThat(scan.incidents().shown()).isEmpty();
     }
 
@@ -57,6 +63,6 @@ class HistoryScanTest {
         apply(1, OpCode.CREATE, new CreateTxn("/lock", null, Acl.OPEN, true, 1));
 
         assertThat(apply(1, OpCode.CLOSE_SESSION, new CloseSessionTxn(null)))
-                .contains("delete", "/lock", "session expired");
+                .isEqualTo("DELETE /lock SESSION_EXPIRED by 1");
     }
 }

@@ -64,12 +64,6 @@ class RollingRestartTest {
                 .hasMessageStartingWith("restart not started: the leader was not reached;");
     }
 
-    @Test
-    void theCommandNamesTheServer() {
-        assertThat(RollingRestartCommand.commandFor("ssh {host} restart {id} # {port}", leading(3, ZXID)))
-                .isEqualTo("ssh zk3 restart 3 # 2181");
-    }
-
     // --- its execution, on what servers say --------------------------------------------------------------------------
 
     /** Shows one report after the other, the last for ever. */

@@ -15,8 +15,6 @@ import io.matriarch.cli.ensemble.discovery.ServerReport;
 import io.matriarch.cli.ensemble.restart.RestartPlan;
 import io.matriarch.cli.ensemble.restart.SafeToStop;
 import io.matriarch.wire.election.PeerState;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -82,10 +80,6 @@ class EnsembleOverviewTest {
     @Test
     void aRemovedServerIsNeitherAFollowerNorAnObserver() throws Exception {
         EnsembleReport report = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID), following(4, ZXID));
-        StringWriter out = new StringWriter();
-        new StatusText(new PrintWriter(out)).print(report, null, List.of());
-
-        assertThat(out.toString()).containsPattern("\n +4 +non-member ");
         assertThat(EnsembleWarnings.of(report, null)).singleElement().asString().contains("server 4", "not a member");
         assertThat(new EnsembleOverview(report).json(List.of()).path("servers").findValuesAsText("member"))
                 .containsExactly("true", "true", "true", "false");

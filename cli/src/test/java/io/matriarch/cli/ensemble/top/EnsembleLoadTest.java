@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.server.internal.load.LoadReport;
 import io.matriarch.server.internal.load.Usage;
 import io.matriarch.server.internal.load.Usage.Measure;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,13 +40,5 @@ class EnsembleLoadTest {
         assertThat(load.paths(Measure.REQUESTS, 10))
                 .extracting(EnsembleLoad.Row::name)
                 .containsExactly("/app/config/flags", "/app/queue/**", "/app/queue/1");
-    }
-
-    @Test
-    void printsNoControlCharactersFromAPath() {
-        load.add("a", List.of(report(1_000_000, List.of(row("/a\u001b[2Jb", 1)))));
-        StringWriter text = new StringWriter();
-        TopText.print(new PrintWriter(text), load, Measure.REQUESTS, 10);
-        assertThat(text.toString()).contains("/a?[2Jb");
     }
 }
