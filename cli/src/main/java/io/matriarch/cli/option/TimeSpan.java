@@ -1,5 +1,6 @@
 package io.matriarch.cli.option;
 
+import io.matriarch.wire.DurationUnit;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -18,21 +19,7 @@ public final class TimeSpan implements ITypeConverter<Long> {
     private static final Pattern FORM = Pattern.compile("\\+?([0-9]+\\.?[0-9]*|\\.[0-9]+)(ms|[smhd])?");
 
     /** Leaves room to add a duration to a timestamp. */
-    private static final long MAX_MILLIS = 9_999_999 * Unit.D.millis;
-
-    private enum Unit {
-        D(86_400_000),
-        H(3_600_000),
-        M(60_000),
-        S(1000),
-        MS(1);
-
-        final long millis;
-
-        Unit(long millis) {
-            this.millis = millis;
-        }
-    }
+    private static final long MAX_MILLIS = 9_999_999 * DurationUnit.D.millis();
 
     @Override
     public Long convert(String text) {
@@ -43,7 +30,7 @@ public final class TimeSpan implements ITypeConverter<Long> {
     public static final class OrSeconds implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            return wholeMillis(text, Unit.S, MAX_MILLIS);
+            return wholeMillis(text, DurationUnit.S, MAX_MILLIS);
         }
     }
 
@@ -51,7 +38,7 @@ public final class TimeSpan implements ITypeConverter<Long> {
     public static final class OrMillis implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            return wholeMillis(text, Unit.MS, MAX_MILLIS);
+            return wholeMillis(text, DurationUnit.MS, MAX_MILLIS);
         }
     }
 
@@ -59,7 +46,7 @@ public final class TimeSpan implements ITypeConverter<Long> {
     public static final class OrIntMillis implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
-            return (int) wholeMillis(text, Unit.MS, Integer.MAX_VALUE);
+            return (int) wholeMillis(text, DurationUnit.MS, Integer.MAX_VALUE);
         }
     }
 
@@ -67,21 +54,16 @@ public final class TimeSpan implements ITypeConverter<Long> {
     public static final class OrFractionalMillis implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
-            return millis(text, Unit.MS, MAX_MILLIS).doubleValue();
+            return millis(text, DurationUnit.MS, MAX_MILLIS).doubleValue();
         }
     }
 
-    /** Formats a duration in the largest unit that represents it exactly. */
+    /** Formats a duration as an option accepts it. */
     public static String format(long millis) {
-        for (Unit unit : Unit.values()) {
-            if (millis != 0 && millis % unit.millis == 0) {
-                return millis / unit.millis + unit.name().toLowerCase(Locale.ROOT);
-            }
-        }
-        return "0s";
+        return DurationUnit.format(millis);
     }
 
-    private static long wholeMillis(String text, @Nullable Unit bareUnit, long maxMillis) {
+    private static long wholeMillis(String text, @Nullable DurationUnit bareUnit, long maxMillis) {
         BigDecimal millis = millis(text, bareUnit, maxMillis);
         if (millis.stripTrailingZeros().scale() > 0) {
             throw new TypeConversionException("'" + text + "' is too precise: expected a whole number of milliseconds");
@@ -89,17 +71,19 @@ public final class TimeSpan implements ITypeConverter<Long> {
         return millis.longValueExact();
     }
 
-    private static BigDecimal millis(String text, @Nullable Unit bareUnit, long maxMillis) {
+    private static BigDecimal millis(String text, @Nullable DurationUnit bareUnit, long maxMillis) {
         Matcher form = FORM.matcher(text.toLowerCase(Locale.ROOT));
-        Unit unit = null;
+        DurationUnit unit = null;
         if (form.matches()) {
-            unit = form.group(2) == null ? bareUnit : Unit.valueOf(form.group(2).toUpperCase(Locale.ROOT));
+            unit = form.group(2) == null
+                    ? bareUnit
+                    : DurationUnit.valueOf(form.group(2).toUpperCase(Locale.ROOT));
         }
         if (unit == null) {
             throw new TypeConversionException("'" + text + "' is not a duration: expected a number with a unit, such"
                     + " as 500ms, 90s, 30m, 2h or 7d");
         }
-        BigDecimal millis = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(unit.millis));
+        BigDecimal millis = new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(unit.millis()));
         if (millis.compareTo(BigDecimal.valueOf(maxMillis)) > 0) {
             throw new TypeConversionException("'" + text + "' is too long: expected at most " + format(maxMillis));
         }

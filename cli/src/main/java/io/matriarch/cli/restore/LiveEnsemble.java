@@ -3,8 +3,8 @@ package io.matriarch.cli.restore;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
-import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.subtree.LiveTree;
+import io.matriarch.wire.DurationUnit;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
     private RestoreException noSession() {
         String wait = new LeaseWaitProbe(network, servers).find();
         return new RestoreException(
-                "No session with " + this + " after " + TimeSpan.format(network.timeoutMillis())
+                "No session with " + this + " after " + DurationUnit.format(network.timeoutMillis())
                         + (wait != null
                                 ? ": " + wait + "."
                                 : ". Check --servers, the TLS settings, and that the servers have a quorum (matriarch ensemble status)."));
