@@ -36,6 +36,10 @@
     <module>testkit</module>
     <module>spring-boot</module>
     <module>tooling/lambdas</module>
+    <module>logging</module>
+    <module>admin-client</module>
+    <module>backup</module>
+    <module>console</module>
     <module>cli</module>
     <module>tooling/compat</module>
     <module>tooling/bench</module>
@@ -108,6 +112,12 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-logging</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-admin-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-admin-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-backup</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>

@@ -1,9 +1,9 @@
 package io.matriarch.cli;
 
+import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.console.ConsoleCommand;
-import io.matriarch.cli.contact.LimitHints;
 import io.matriarch.cli.demo.DemoCommand;
 import io.matriarch.cli.disk.LogCommand;
 import io.matriarch.cli.disk.PurgeCommand;

@@ -1,6 +1,6 @@
 package org.apache.zookeeper;
 
-import io.matriarch.cli.batch.ChildPage;
+import io.matriarch.admin.batch.ChildPage;
 import io.matriarch.cli.shell.ZkCliExtensions;
 import java.util.ArrayList;
 import java.util.List;

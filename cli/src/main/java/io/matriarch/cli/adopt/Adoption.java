@@ -1,5 +1,6 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.ClientLoad;
 import io.matriarch.cli.check.ConfigSource;
 import io.matriarch.cli.check.LimitResult;
@@ -7,7 +8,6 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.check.Release;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.check.ServerHeap;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;

@@ -1,5 +1,7 @@
 package io.matriarch.cli.archive;
 
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.archive.SourceConfig;
 import io.matriarch.server.config.ToolConfig;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

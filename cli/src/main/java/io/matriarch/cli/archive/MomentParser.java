@@ -1,6 +1,7 @@
 package io.matriarch.cli.archive;
 
-import io.matriarch.cli.archive.Moment.AtTime;
+import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.archive.Moment.AtTime;
 import io.matriarch.wire.Zxid;
 import java.math.BigDecimal;
 import java.time.Clock;

@@ -1,7 +1,14 @@
 package io.matriarch.cli.backup;
 
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.LimitHints;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.report.LimitHints;
+import io.matriarch.backup.agent.BackupException;
+import io.matriarch.backup.agent.BackupInspection;
+import io.matriarch.backup.agent.BackupJob;
+import io.matriarch.backup.agent.BackupSettings;
+import io.matriarch.backup.agent.BackupSource;
+import io.matriarch.backup.agent.FileErrors;
+import io.matriarch.backup.agent.Retention;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.ShutdownHooks;

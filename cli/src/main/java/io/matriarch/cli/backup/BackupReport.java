@@ -2,11 +2,12 @@ package io.matriarch.cli.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.matriarch.cli.archive.BackupManifest;
-import io.matriarch.cli.archive.RestorableRange;
-import io.matriarch.cli.ensemble.observer.ObserverConnection;
+import io.matriarch.admin.observer.ObserverConnection;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.agent.BackupListener;
+import io.matriarch.backup.archive.BackupManifest;
+import io.matriarch.backup.archive.RestorableRange;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.core.tree.DataTree;

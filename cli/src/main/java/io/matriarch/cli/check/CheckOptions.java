@@ -1,9 +1,9 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.terminal.AnsiStyle;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.ProgressLine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;

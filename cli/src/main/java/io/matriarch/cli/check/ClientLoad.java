@@ -1,8 +1,8 @@
 package io.matriarch.cli.check;
 
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.FourLetterWord;
-import io.matriarch.cli.contact.Network;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

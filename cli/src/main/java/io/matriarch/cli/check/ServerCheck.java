@@ -1,7 +1,7 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.LimitResult.Status;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.AdminSettings;

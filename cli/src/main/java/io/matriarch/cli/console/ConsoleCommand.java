@@ -1,8 +1,9 @@
 package io.matriarch.cli.console;
 
-import io.matriarch.cli.contact.Credentials;
-import io.matriarch.cli.contact.Network;
+import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.cli.contact.ServersOption;
+import io.matriarch.console.StandaloneConsole;
 import io.matriarch.server.tls.TlsException;
 import io.matriarch.wire.election.HostPort;
 import java.io.PrintWriter;

@@ -1,5 +1,7 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.Credentials;
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;

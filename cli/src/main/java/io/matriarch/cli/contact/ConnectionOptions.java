@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

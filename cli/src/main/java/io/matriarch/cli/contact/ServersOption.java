@@ -1,5 +1,8 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.cli.option.TimeSpan;
 import java.net.InetAddress;
 import java.util.List;

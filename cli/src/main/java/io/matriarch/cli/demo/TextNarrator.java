@@ -1,8 +1,8 @@
 package io.matriarch.cli.demo;
 
+import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.WordWrap;
 import java.io.PrintWriter;
 import java.util.Locale;
 

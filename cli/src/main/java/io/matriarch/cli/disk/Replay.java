@@ -1,6 +1,6 @@
 package io.matriarch.cli.disk;
 
-import io.matriarch.cli.archive.ReplayedTree;
+import io.matriarch.backup.archive.ReplayedTree;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.storage.FileSystem;

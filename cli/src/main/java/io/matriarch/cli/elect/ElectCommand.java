@@ -1,5 +1,6 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionFollower;
@@ -7,7 +8,6 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
-import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.sidecar.LeasePromise;

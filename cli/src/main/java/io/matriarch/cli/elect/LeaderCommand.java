@@ -1,11 +1,11 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.ContentWatch;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.GroupWatch;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Member;
-import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import java.time.Duration;

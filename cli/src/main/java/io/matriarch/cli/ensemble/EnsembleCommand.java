@@ -1,11 +1,5 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.cli.ensemble.restart.RollingRestartCommand;
-import io.matriarch.cli.ensemble.restart.SafeToStopCommand;
-import io.matriarch.cli.ensemble.restart.TransferLeaderCommand;
-import io.matriarch.cli.ensemble.status.StatusCommand;
-import io.matriarch.cli.ensemble.top.TopCommand;
-import io.matriarch.cli.ensemble.verify.VerifyCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

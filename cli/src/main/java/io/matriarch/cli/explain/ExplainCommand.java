@@ -1,8 +1,16 @@
 package io.matriarch.cli.explain;
 
+import io.matriarch.admin.journal.Election;
+import io.matriarch.admin.journal.ElectionText;
+import io.matriarch.admin.journal.Elections;
+import io.matriarch.admin.journal.ExplainJson;
+import io.matriarch.admin.journal.Journal;
+import io.matriarch.admin.journal.JournalCollector;
+import io.matriarch.admin.journal.Timeline;
+import io.matriarch.admin.journal.WhyLeads;
+import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.WordWrap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

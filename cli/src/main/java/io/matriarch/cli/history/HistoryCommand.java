@@ -1,14 +1,20 @@
 package io.matriarch.cli.history;
 
-import io.matriarch.cli.archive.ArchiveException;
-import io.matriarch.cli.archive.Moment;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.history.ClientSources;
+import io.matriarch.backup.history.HistoryListing;
+import io.matriarch.backup.history.HistoryOutput;
+import io.matriarch.backup.history.HistoryPrinter;
+import io.matriarch.backup.history.HistorySettings;
+import io.matriarch.backup.history.HistorySettings.Layout;
+import io.matriarch.backup.history.InvalidQueryException;
+import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.cli.archive.MomentParser;
-import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.history.HistorySettings.Layout;
-import io.matriarch.cli.subtree.ZnodePaths;
 import io.matriarch.cli.terminal.AnsiStyle;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.server.internal.log.LogText;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.matriarch.cli.history;
 
-import io.matriarch.cli.archive.RestorableRange;
+import io.matriarch.backup.archive.RestorableRange;
+import io.matriarch.backup.history.HistoryPrinter;
+import io.matriarch.backup.history.Incident;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.ZnodeChange;

@@ -1,7 +1,10 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.backup.recover.QuorumRecovery;
+import io.matriarch.backup.recover.RecoverySettings;
+import io.matriarch.backup.recover.RefusedException;
+import io.matriarch.backup.recover.StoredSurvivors.Location;
 import io.matriarch.cli.contact.ServersOption;
-import io.matriarch.cli.recover.StoredSurvivors.Location;
 import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.server.config.ConfigException;

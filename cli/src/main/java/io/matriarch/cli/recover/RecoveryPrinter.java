@@ -1,5 +1,6 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.backup.recover.RecoveryOutput;
 import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.cli.terminal.Wrapping;

@@ -1,9 +1,12 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.cli.archive.ArchiveException;
-import io.matriarch.cli.contact.LimitHints;
-import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.LimitHints;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.restore.Restore;
+import io.matriarch.backup.restore.RestoreException;
+import io.matriarch.backup.restore.RestoreOutput;
+import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.InterruptNotice;
 import io.matriarch.cli.terminal.ProgressLine;

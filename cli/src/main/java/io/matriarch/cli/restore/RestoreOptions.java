@@ -1,13 +1,15 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.cli.archive.Moment;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.restore.RestoreSettings;
+import io.matriarch.backup.restore.RestoreTarget;
+import io.matriarch.backup.subtree.PlanPolicy;
+import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.cli.archive.MomentParser;
-import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.subtree.PlanPolicy;
-import io.matriarch.cli.subtree.ZnodePaths;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.restore.RestoreOutput;
 import io.matriarch.cli.terminal.InterruptNotice;
-import io.matriarch.cli.terminal.Progress;
 import java.io.PrintWriter;
 import java.util.List;
 

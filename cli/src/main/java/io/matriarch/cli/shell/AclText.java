@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.Permissions;
+import io.matriarch.backup.subtree.Permissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.WordWrap;
 import io.matriarch.cli.terminal.Wrapping;
 import java.util.List;
 import java.util.Locale;

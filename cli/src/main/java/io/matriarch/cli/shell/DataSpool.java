@@ -1,7 +1,7 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.SparseTree;
-import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.backup.subtree.SparseTree;
+import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.Closeable;
 import java.io.EOFException;

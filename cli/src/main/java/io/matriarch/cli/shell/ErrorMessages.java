@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.contact.LimitHints;
+import io.matriarch.admin.report.LimitHints;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 

@@ -1,10 +1,10 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.backup.subtree.MaskedAcls;
+import io.matriarch.backup.subtree.SavedZnode;
+import io.matriarch.backup.subtree.SubtreeWriter;
 import io.matriarch.cli.shell.PipelinedRequests.Content;
 import io.matriarch.cli.shell.PipelinedRequests.Pending;
-import io.matriarch.cli.subtree.MaskedAcls;
-import io.matriarch.cli.subtree.SavedZnode;
-import io.matriarch.cli.subtree.SubtreeWriter;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.InvalidSubtreeException;
-import io.matriarch.cli.subtree.SubtreeException;
-import io.matriarch.cli.subtree.SubtreePlan;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.subtree.InvalidSubtreeException;
+import io.matriarch.backup.subtree.SubtreeException;
+import io.matriarch.backup.subtree.SubtreePlan;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.MaskedAcls;
-import io.matriarch.cli.subtree.SavedZnode;
-import io.matriarch.cli.subtree.SourceZnode;
-import io.matriarch.cli.subtree.SparseTree;
-import io.matriarch.cli.subtree.SubtreeReader;
-import io.matriarch.cli.subtree.ZnodePaths;
+import io.matriarch.backup.subtree.MaskedAcls;
+import io.matriarch.backup.subtree.SavedZnode;
+import io.matriarch.backup.subtree.SourceZnode;
+import io.matriarch.backup.subtree.SparseTree;
+import io.matriarch.backup.subtree.SubtreeReader;
+import io.matriarch.backup.subtree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

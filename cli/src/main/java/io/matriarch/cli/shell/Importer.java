@@ -1,16 +1,16 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.InterimAcls;
-import io.matriarch.cli.subtree.LiveTree;
-import io.matriarch.cli.subtree.PlanExecutor;
-import io.matriarch.cli.subtree.PlanPolicy;
-import io.matriarch.cli.subtree.Problem;
-import io.matriarch.cli.subtree.SavedZnode;
-import io.matriarch.cli.subtree.SubtreeException;
-import io.matriarch.cli.subtree.SubtreePlan;
-import io.matriarch.cli.subtree.SubtreePlanner;
-import io.matriarch.cli.subtree.ZnodePaths;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.subtree.InterimAcls;
+import io.matriarch.backup.subtree.LiveTree;
+import io.matriarch.backup.subtree.PlanExecutor;
+import io.matriarch.backup.subtree.PlanPolicy;
+import io.matriarch.backup.subtree.Problem;
+import io.matriarch.backup.subtree.SavedZnode;
+import io.matriarch.backup.subtree.SubtreeException;
+import io.matriarch.backup.subtree.SubtreePlan;
+import io.matriarch.backup.subtree.SubtreePlanner;
+import io.matriarch.backup.subtree.ZnodePaths;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

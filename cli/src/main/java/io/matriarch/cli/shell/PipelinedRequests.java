@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.subtree.SavedZnode;
+import io.matriarch.backup.subtree.SavedZnode;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

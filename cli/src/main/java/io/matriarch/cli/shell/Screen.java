@@ -2,8 +2,8 @@ package io.matriarch.cli.shell;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.terminal.AnsiStyle;
-import io.matriarch.cli.terminal.Progress;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.TlsSocket;
-import io.matriarch.cli.contact.ClientAccess;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.batch.BatchClient;
-import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.ClientAccess;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

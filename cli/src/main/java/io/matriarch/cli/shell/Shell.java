@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.batch.BatchClient;
+import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
 import java.util.ArrayList;

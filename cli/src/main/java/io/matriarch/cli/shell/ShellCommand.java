@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.AnsiStyle;

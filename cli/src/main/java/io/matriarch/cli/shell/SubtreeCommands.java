@@ -1,8 +1,8 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.batch.SubtreeDeletion;
-import io.matriarch.cli.batch.SubtreeSizes;
-import io.matriarch.cli.terminal.Progress;
+import io.matriarch.admin.batch.SubtreeDeletion;
+import io.matriarch.admin.batch.SubtreeSizes;
+import io.matriarch.admin.report.Progress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

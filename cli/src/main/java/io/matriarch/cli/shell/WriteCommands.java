@@ -1,7 +1,7 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.backup.subtree.SavedZnode;
 import io.matriarch.cli.option.TimeSpan;
-import io.matriarch.cli.subtree.SavedZnode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;

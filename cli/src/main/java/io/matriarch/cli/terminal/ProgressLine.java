@@ -1,5 +1,6 @@
 package io.matriarch.cli.terminal;
 
+import io.matriarch.admin.report.Progress;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 

@@ -1,5 +1,6 @@
 package io.matriarch.cli.terminal;
 
+import io.matriarch.admin.report.WordWrap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package io.matriarch.cli.witness;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.TlsSocket;
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.ClientAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.matriarch.cli.witness;
 
-import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.cli.contact.ConnectionOptions;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.matriarch.cli.witness;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.LastWill;
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.SocketFile;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.disk.ApacheDirectory;
+import io.matriarch.backup.archive.ApacheDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

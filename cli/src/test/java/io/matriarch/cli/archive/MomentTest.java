@@ -3,6 +3,10 @@ package io.matriarch.cli.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.archive.WrittenHistory;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,13 +1,14 @@
 package io.matriarch.cli.backup;
 
+import static io.matriarch.backup.agent.TestDisk.contentOf;
 import static io.matriarch.cli.backup.BackupRun.expect;
-import static io.matriarch.cli.backup.TestDisk.contentOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.archive.Archive;
-import io.matriarch.cli.archive.BackupManifest;
-import io.matriarch.cli.archive.LimitedVolume;
-import io.matriarch.cli.ensemble.status.StatusCommand;
+import io.matriarch.backup.agent.TestDisk;
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.BackupManifest;
+import io.matriarch.backup.archive.LimitedVolume;
+import io.matriarch.cli.ensemble.StatusCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.MatriarchServer;

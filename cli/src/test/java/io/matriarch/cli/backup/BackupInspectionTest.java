@@ -1,12 +1,14 @@
 package io.matriarch.cli.backup;
 
+import static io.matriarch.backup.agent.TestDisk.contentOf;
 import static io.matriarch.cli.backup.BackupRun.expect;
-import static io.matriarch.cli.backup.TestDisk.contentOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.matriarch.cli.archive.BackupManifest;
+import io.matriarch.backup.agent.ScriptedHistory;
+import io.matriarch.backup.agent.TestDisk;
+import io.matriarch.backup.archive.BackupManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

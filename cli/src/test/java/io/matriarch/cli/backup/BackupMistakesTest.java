@@ -1,7 +1,7 @@
 package io.matriarch.cli.backup;
 
+import static io.matriarch.backup.agent.TestDisk.contentOf;
 import static io.matriarch.cli.backup.BackupRun.expect;
-import static io.matriarch.cli.backup.TestDisk.contentOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.matriarch.cli.archive.BackupManifest;
+import io.matriarch.backup.archive.BackupManifest;
 import io.matriarch.cli.disk.PurgeCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.server.DryStart;

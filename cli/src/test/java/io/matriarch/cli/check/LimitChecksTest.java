@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.archive.LimitedVolume;
-import io.matriarch.cli.batch.BatchClient;
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.backup.archive.ApacheDirectory;
+import io.matriarch.backup.archive.LimitedVolume;
 import io.matriarch.cli.check.LimitResult.Status;
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.disk.ApacheDirectory;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.server.DirectoryLocks;

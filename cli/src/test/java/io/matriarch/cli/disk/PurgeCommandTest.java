@@ -2,6 +2,7 @@ package io.matriarch.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.server.DirectoryLocks;
 import java.io.IOException;
 import java.nio.file.Files;

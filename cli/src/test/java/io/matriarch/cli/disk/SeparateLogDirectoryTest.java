@@ -3,6 +3,7 @@ package io.matriarch.cli.disk;
 import static io.matriarch.cli.disk.Outcome.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.contact.Address;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.discovery.ClassicEnsemble;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;

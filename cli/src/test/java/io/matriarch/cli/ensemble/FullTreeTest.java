@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.FourLetterWord;
-import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
-import io.matriarch.cli.ensemble.status.EnsembleOverview;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
+import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;

@@ -2,10 +2,10 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
-import io.matriarch.cli.ensemble.status.EnsembleOverview;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
+import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.cli.disk.ApacheDirectory;
+import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.server.config.AdminSettings;

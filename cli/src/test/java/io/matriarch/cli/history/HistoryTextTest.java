@@ -2,6 +2,7 @@ package io.matriarch.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.backup.history.HistoryPrinter;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;

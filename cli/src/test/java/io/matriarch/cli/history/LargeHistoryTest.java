@@ -2,8 +2,8 @@ package io.matriarch.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.Main;
-import io.matriarch.cli.archive.WrittenHistory;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,11 @@ package io.matriarch.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.cli.archive.Archive;
-import io.matriarch.cli.archive.LimitedVolume;
-import io.matriarch.cli.contact.Network;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.LimitedVolume;
+import io.matriarch.backup.recover.QuorumRecovery;
+import io.matriarch.backup.recover.RecoverySettings;
 import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.recover.Site.Run;
 import io.matriarch.cli.restore.RestoreCommand;

@@ -9,9 +9,9 @@ import static io.matriarch.cli.restore.Restores.set;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.archive.Archive;
-import io.matriarch.cli.archive.BackupManifest;
-import io.matriarch.cli.archive.WrittenHistory;
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.BackupManifest;
+import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;

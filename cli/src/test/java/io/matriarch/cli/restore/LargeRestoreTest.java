@@ -5,7 +5,7 @@ import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import io.matriarch.cli.archive.WrittenHistory;
+import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.server.MatriarchServer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.backup.BackupCommand;
-import io.matriarch.cli.ensemble.status.StatusCommand;
+import io.matriarch.cli.ensemble.StatusCommand;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.AdminSettings;

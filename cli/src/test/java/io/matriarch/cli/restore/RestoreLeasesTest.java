@@ -6,7 +6,7 @@ import static io.matriarch.cli.restore.Restores.restore;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.archive.Archive;
+import io.matriarch.backup.archive.Archive;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.MatriarchServer;

@@ -10,8 +10,8 @@ import static io.matriarch.cli.restore.Restores.set;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.archive.Archive;
-import io.matriarch.cli.archive.WrittenHistory;
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;

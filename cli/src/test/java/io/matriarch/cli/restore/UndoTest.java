@@ -12,7 +12,7 @@ import static io.matriarch.cli.restore.Restores.shell;
 import static io.matriarch.cli.restore.Restores.superuser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.archive.Archive;
+import io.matriarch.backup.archive.Archive;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;

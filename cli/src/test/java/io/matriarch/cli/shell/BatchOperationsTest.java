@@ -3,8 +3,8 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.cli.batch.BatchClient;
-import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.harness.proxy.ClientProxy;

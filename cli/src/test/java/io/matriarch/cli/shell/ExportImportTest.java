@@ -3,8 +3,8 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.cli.contact.ClientAccess;
-import io.matriarch.cli.subtree.SubtreeException;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;

@@ -2,7 +2,7 @@ package io.matriarch.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.PrintWriter;

@@ -2,6 +2,7 @@ package io.matriarch.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.admin.report.WordWrap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package io.matriarch.cli.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.LastWill;
-import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.testkit.TestEnsemble;

@@ -1,6 +1,6 @@
 package io.matriarch.dist.internal;
 
-import io.matriarch.cli.LogProvider;
+import io.matriarch.logging.LogProvider;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.slf4j.ILoggerFactory;

@@ -1,0 +1,191 @@
+package io.matriarch.admin.batch;
+
+import io.matriarch.wire.client.OpCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.PathUtils;
+import org.apache.zookeeper.common.ZKConfig;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.ExistsRequest;
+import org.apache.zookeeper.proto.ExistsResponse;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ZooKeeper client that also uses ClickHouse Keeper's batch operations. Thread-safe.
+ *
+ * <p>A method named {@code try…} either has the outcome that standard requests would have, or changes nothing and returns empty. The caller
+ * then sends the standard requests, which also report any error. Support is checked for each call, because a session can move to another
+ * server.
+ */
+@SuppressWarnings("try") // the inherited close() throws InterruptedException
+public final class BatchClient extends ZooKeeperAdmin {
+    /** The largest list that a server sends. */
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
+
+    /** The most znodes that a server visits for one listRecursive. */
+    private static final int MAX_DESCENDANTS = 100_000;
+
+    private static final int RECONNECT_PROBES = 3;
+    private static final String FEATURE_FLAGS = "/keeper/feature_flags";
+
+    /** The errors after which nothing has changed and standard requests can still succeed, or name the znode at fault. */
+    private static final Set<Code> DECLINED = EnumSet.of(
+            Code.NONODE,
+            Code.NOAUTH,
+            Code.NOTEMPTY,
+            Code.BADARGUMENTS,
+            Code.NOTREADONLY,
+            Code.UNIMPLEMENTED,
+            Code.MARSHALLINGERROR);
+
+    private final String chroot;
+
+    /** A child's stat, and its data if that was requested. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Child(Stat stat, byte @Nullable [] data) {}
+
+    private BatchClient(String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
+            throws IOException {
+        super(servers, timeoutMillis, watcher, isReadOnly, config);
+        chroot = Objects.requireNonNullElse(new ConnectStringParser(servers).getChrootPath(), "");
+    }
+
+    /** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
+    public static BatchClient open(
+            String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
+            throws IOException {
+        // The constructor reads the limit for responses. Callers read the same property later as the limit for
+        // requests.
+        synchronized (config) {
+            int limit = config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+            config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(Math.max(limit, MAX_RESPONSE_BYTES)));
+            try {
+                return new BatchClient(servers, timeoutMillis, watcher, isReadOnly, config);
+            } finally {
+                config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(limit));
+            }
+        }
+    }
+
+    /** Returns {@code path} and its descendants, level by level, if one response holds all of them. */
+    public Optional<List<String>> tryListSubtree(String path) throws KeeperException, InterruptedException {
+        PathUtils.validatePath(path);
+        if (!offersBatches(path)) {
+            return Optional.empty();
+        }
+        // listRecursive silently stops at its limit and omits unreadable znodes, but the count includes them. Counting
+        // twice keeps a
+        // concurrent create or delete from hiding the difference.
+        int count = countDescendants(path);
+        BatchRecords.Descendants found = new BatchRecords.Descendants();
+        if (count < 0
+                || count > MAX_DESCENDANTS
+                || !send(OpCode.LIST_RECURSIVE, path, BatchRecords.recursive(onServer(path), count + 1), found)
+                || found.paths.size() != count
+                || countDescendants(path) != count) {
+            return Optional.empty();
+        }
+        List<String> subtree = new ArrayList<>(List.of(path));
+        found.paths.forEach(descendant -> subtree.add(descendant.substring(chroot.length())));
+        return Optional.of(subtree);
+    }
+
+    /**
+     * Deletes a subtree in one transaction and returns the number of znodes that it had just before. A request whose reply is lost is not
+     * repeated, because another client may have created the subtree again.
+     *
+     * @param version the expected version of {@code path}, or -1 for any
+     */
+    public OptionalInt tryDeleteSubtree(String path, int version) throws KeeperException, InterruptedException {
+        // removeRecursive alone would accept a missing znode, and would delete znodes that the caller cannot read.
+        int znodes = tryListSubtree(path).map(List::size).orElse(0);
+        if (znodes == 0) {
+            return OptionalInt.empty();
+        }
+        boolean isDeleted;
+        if (version == -1) {
+            isDeleted = send(OpCode.REMOVE_RECURSIVE, path, BatchRecords.recursive(onServer(path), znodes), null);
+        } else {
+            BatchRecords.FirstError error = new BatchRecords.FirstError();
+            isDeleted = send(OpCode.MULTI, path, BatchRecords.checkedRemoval(onServer(path), version, znodes), error)
+                    && succeeded(Code.get(error.code), path);
+        }
+        return isDeleted ? OptionalInt.of(znodes) : OptionalInt.empty();
+    }
+
+    /** Returns all children by name with their stats, if the caller may read all of them. */
+    public Optional<Map<String, Child>> tryListChildren(String path, boolean withData)
+            throws KeeperException, InterruptedException {
+        PathUtils.validatePath(path);
+        BatchRecords.Children found = new BatchRecords.Children();
+        return offersBatches(path)
+                        && send(OpCode.LIST_WITH_DATA, path, BatchRecords.listWithData(onServer(path), withData), found)
+                ? Optional.of(found.byName)
+                : Optional.empty();
+    }
+
+    /** Returns -1 if the znode is missing or unreadable. */
+    private int countDescendants(String path) throws KeeperException, InterruptedException {
+        try {
+            return getAllChildrenNumber(path);
+        } catch (KeeperException e) {
+            succeeded(e.code(), path);
+            return -1;
+        }
+    }
+
+    /** The virtual path is outside the chroot, and a real znode of that name has a czxid (KEEPER-5). */
+    private boolean offersBatches(String path) throws KeeperException, InterruptedException {
+        ExistsResponse flags = new ExistsResponse();
+        return succeeded(probe(flags), path) && flags.getStat().getCzxid() == 0;
+    }
+
+    private Code probe(ExistsResponse flags) throws InterruptedException {
+        return submit(OpCode.EXISTS, new ExistsRequest(FEATURE_FLAGS, false), flags);
+    }
+
+    private boolean send(int opcode, String path, Record request, @Nullable Record response)
+            throws KeeperException, InterruptedException {
+        Code code = submit(opcode, request, response);
+        // The session has moved since the check. A server closes the connection after an unknown operation, and that
+        // loss must not fail
+        // the caller's standard requests.
+        for (int i = 0; code == Code.UNIMPLEMENTED && i < RECONNECT_PROBES; i++) {
+            if (probe(new ExistsResponse()) != Code.CONNECTIONLOSS) {
+                break;
+            }
+        }
+        return succeeded(code, path);
+    }
+
+    private Code submit(int opcode, Record request, @Nullable Record response) throws InterruptedException {
+        return Code.get(cnxn.submitRequest(new RequestHeader(0, opcode), request, response, null)
+                .getErr());
+    }
+
+    private static boolean succeeded(Code code, String path) throws KeeperException {
+        if (code != Code.OK && !DECLINED.contains(code)) {
+            throw KeeperException.create(code, path);
+        }
+        return code == Code.OK;
+    }
+
+    private String onServer(String path) {
+        return path.equals("/") && !chroot.isEmpty() ? chroot : chroot + path;
+    }
+}

@@ -1,0 +1,61 @@
+package io.matriarch.admin.connection;
+
+import java.net.InetSocketAddress;
+
+/**
+ * A server's host and port. The host is resolved on each use.
+ *
+ * @param host a host name, or an IP address without brackets
+ * @param port 1 to 65535
+ */
+public record Address(String host, int port) {
+    private static final int MAX_PORT = 65535;
+
+    /**
+     * Parses {@code host:port}. An IPv6 address must be in brackets.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message gives the expected format
+     */
+    public static Address parse(String text) {
+        int colon = text.lastIndexOf(':');
+        if (colon <= 0) {
+            throw new IllegalArgumentException("'" + text + "' must have the form host:port");
+        }
+        return new Address(unbracketed(text.substring(0, colon)), port(text.substring(colon + 1)));
+    }
+
+    /**
+     * Parses a port number.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message gives the allowed range
+     */
+    public static int port(String text) {
+        try {
+            int port = Integer.parseInt(text.strip());
+            if (port > 0 && port <= MAX_PORT) {
+                return port;
+            }
+        } catch (NumberFormatException e) {
+            // Reported below, like a number out of range.
+        }
+        throw new IllegalArgumentException("port '" + text + "' must be a number from 1 to " + MAX_PORT);
+    }
+
+    /** Removes surrounding whitespace and the brackets around an IPv6 address. */
+    public static String unbracketed(String host) {
+        String stripped = host.strip();
+        return stripped.startsWith("[") && stripped.endsWith("]")
+                ? stripped.substring(1, stripped.length() - 1)
+                : stripped;
+    }
+
+    /** Resolves the host. The result is unresolved if the lookup fails. */
+    public InetSocketAddress resolve() {
+        return new InetSocketAddress(host, port);
+    }
+
+    @Override
+    public String toString() {
+        return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+    }
+}

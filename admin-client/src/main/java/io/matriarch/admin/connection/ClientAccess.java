@@ -1,0 +1,74 @@
+package io.matriarch.admin.connection;
+
+import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.TlsSocket;
+import io.matriarch.candidate.internal.FipsMode;
+import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ClientX509Util;
+import org.apache.zookeeper.common.X509Exception;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client settings and credentials with which a command connects to servers.
+ *
+ * @param settings the ZooKeeper client's settings, including TLS and SASL
+ * @param credentials sent on each connection
+ */
+public record ClientAccess(ZKClientConfig settings, List<Credentials> credentials) {
+    /** Returns the settings from the system properties, without credentials. */
+    public static ClientAccess plain() {
+        return new ClientAccess(new ZKClientConfig(), List.of());
+    }
+
+    /** Returns whether the client is anonymous, so that authentication cannot fail. */
+    public boolean isAnonymous() {
+        return credentials.isEmpty() && settings.getJaasConfKey() == null;
+    }
+
+    /** Returns why no session can log in with these settings, with the fix; null if there is no known reason. */
+    public @Nullable String loginObstacle() {
+        return FipsMode.obstacle(settings, "add zookeeper.fips-mode=false to the file of --client-configuration");
+    }
+
+    /** Returns whether connections use TLS. */
+    public boolean isSecure() {
+        return TlsSocket.isWanted(settings);
+    }
+
+    /** Returns the TLS context for an admin port. Without a key store or trust store in the settings, it is the JVM's default. */
+    public SSLContext httpsContext() throws IOException {
+        try (ClientX509Util stores = new ClientX509Util()) {
+            boolean hasStores = settings.getProperty(stores.getSslKeystoreLocationProperty()) != null
+                    || settings.getProperty(stores.getSslTruststoreLocationProperty()) != null
+                    || settings.getProperty(stores.getSslContextSupplierClassProperty()) != null;
+            return hasStores ? stores.createSSLContext(settings) : SSLContext.getDefault();
+        } catch (X509Exception.SSLContextException | NoSuchAlgorithmException e) {
+            throw new IOException("invalid TLS settings in --client-configuration: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the credentials for an admin port, which accepts one identity per request; null if there are none. Prefers digest. */
+    public @Nullable Credentials adminCredentials() {
+        return credentials.stream()
+                .filter(one -> one.scheme().equals("digest"))
+                .findFirst()
+                .orElse(credentials.isEmpty() ? null : credentials.get(0));
+    }
+
+    /** Authenticates {@code client} on its current connection and all later ones. */
+    public void authenticate(ZooKeeper client) {
+        credentials.forEach(one -> client.addAuthInfo(one.scheme(), one.secret().toByteArray()));
+    }
+
+    /** Applies the settings and credentials to an election session. */
+    public ElectionSession.Builder apply(ElectionSession.Builder session) {
+        session.clientConfig(settings);
+        credentials.forEach(one -> session.addAuth(one.scheme(), one.secret().toByteArray()));
+        return session;
+    }
+}

@@ -1,0 +1,96 @@
+package io.matriarch.admin.connection;
+
+import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.wire.Bytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's authentication credentials.
+ *
+ * @param scheme the authentication scheme, usually {@code digest}
+ * @param secret the scheme's secret; {@code user:password} for {@code digest}
+ */
+public record Credentials(String scheme, Bytes secret) {
+    /** The character that the JVM substitutes for bytes that it cannot decode. */
+    private static final char REPLACEMENT = 0xfffd;
+
+    /**
+     * Parses {@code SCHEME:SOURCE}, where the source is an environment variable or a file that contains the secret. A literal secret is
+     * rejected because other users can see command lines.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message never contains the secret
+     */
+    public static Credentials parse(String text, Map<String, String> environment) {
+        int colon = text.indexOf(':');
+        if (colon <= 0 || colon == text.length() - 1) {
+            throw new IllegalArgumentException(
+                    "expected SCHEME:FILE or SCHEME:VARIABLE, such as digest:/run/secrets/zk");
+        }
+        String scheme = text.substring(0, colon);
+        if (scheme.equals("sasl") || scheme.equals("x509")) {
+            throw new IllegalArgumentException(scheme
+                    + " is not supported by this option: set the JAAS file or the certificate with"
+                    + " --client-configuration");
+        }
+        String source = text.substring(colon + 1);
+        String secret = secretIn(source, environment);
+        if (secret == null) {
+            throw new IllegalArgumentException(
+                    source.indexOf(':') >= 0
+                            ? "do not put a password on the command line, where other users can see it: store it in a"
+                                    + " file or an environment variable, and use " + scheme + ":FILE or " + scheme
+                                    + ":VARIABLE"
+                            : "there is no environment variable or file named " + source);
+        }
+        if (scheme.equals("digest") && secret.indexOf(':') <= 0) {
+            throw new IllegalArgumentException(source + " must contain USER:PASSWORD");
+        }
+        return of(scheme, secret);
+    }
+
+    /** Creates credentials from a literal secret. */
+    public static Credentials of(String scheme, String secret) {
+        return new Credentials(scheme, Bytes.utf8(secret));
+    }
+
+    /**
+     * Returns the content of the environment variable or file named {@code source}; null if neither exists.
+     *
+     * @throws IllegalArgumentException if the file cannot be read, or the variable cannot be decoded
+     */
+    public static @Nullable String secretIn(String source, Map<String, String> environment) {
+        String variable = environment.get(source);
+        if (variable != null) {
+            if (variable.indexOf(REPLACEMENT) >= 0) {
+                throw new IllegalArgumentException("the variable " + source
+                        + " has bytes that are invalid in this locale: store the secret in a UTF-8 file");
+            }
+            return variable;
+        }
+        try {
+            Path file = Path.of(source);
+            // Remove the trailing newline that editors add.
+            return Files.exists(file)
+                    ? TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                            .replaceFirst("\\R\\z", "")
+                    : null;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cannot read " + source + ": " + TextFileDecoder.describeReadError(e), e);
+        } catch (InvalidPathException e) {
+            return null; // not a valid file name either
+        }
+    }
+
+    /** Masks the secret. */
+    @Override
+    public String toString() {
+        return scheme + ":***";
+    }
+}

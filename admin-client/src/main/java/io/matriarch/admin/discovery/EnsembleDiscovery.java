@@ -1,0 +1,280 @@
+package io.matriarch.admin.discovery;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.MemberLocator.Location;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
+import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.wire.ServerId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and queries the members of an ensemble, starting from the addresses that the user gave. It remembers the membership and the
+ * addresses between queries, so that it keeps working after the given servers have failed. This class is not thread-safe.
+ */
+public final class EnsembleDiscovery {
+    /** Limits how often a discovered server can replace the membership with a newer one in one query. */
+    private static final int MAX_ROUNDS = 3;
+
+    private final ServerQuery query;
+    private final boolean isSecure;
+    private final Map<Address, @Nullable Long> given;
+    /** The addresses at which other members have responded, with their ids. */
+    private final Map<Address, Long> discovered = new LinkedHashMap<>();
+    /** Assumed addresses that proved wrong. They are not contacted again while the ensemble is serving. */
+    private final Set<Address> disproved = new HashSet<>();
+
+    private @Nullable Configuration membership;
+
+    /**
+     * Creates a discovery without contacting a server.
+     *
+     * @param servers the client addresses, each with its server id if known
+     */
+    public EnsembleDiscovery(Network network, Map<Address, @Nullable Long> servers) {
+        this.query = new ServerQuery(network);
+        this.isSecure = network.access().isSecure();
+        this.given = new LinkedHashMap<>(servers);
+    }
+
+    /** Returns the addresses of the responding Matriarch members that are not in {@code servers}. */
+    public static List<Address> otherMatriarchMembers(Network network, List<Address> servers) {
+        return others(network, servers).stream()
+                .filter(server -> server.standing() != null)
+                .map(ServerReport::address)
+                .toList();
+    }
+
+    /** Returns {@code servers}, followed by the addresses of the other members that are serving. */
+    public static List<Address> withServingMembers(Network network, List<Address> servers) {
+        List<Address> all = new ArrayList<>(servers);
+        others(network, servers).stream().filter(ServerReport::isServing).forEach(server -> all.add(server.address()));
+        return all;
+    }
+
+    private static List<ServerReport> others(Network network, List<Address> servers) {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        servers.forEach(server -> addresses.put(server, null));
+        return EnsembleReport.of(network, addresses).servers().stream()
+                .filter(server -> server.failure() == null && !servers.contains(server.address()))
+                .toList();
+    }
+
+    /** Returns the given addresses, followed by those of the other members that have responded. */
+    public List<Address> addresses() {
+        List<Address> addresses = new ArrayList<>(given.keySet());
+        addresses.addAll(discovered.keySet());
+        return List.copyOf(addresses);
+    }
+
+    /** Queries the ensemble. Blocks until the slowest query completes. */
+    public EnsembleReport report() {
+        Map<Address, @Nullable Long> known = new LinkedHashMap<>(given);
+        known.putAll(discovered);
+        List<ServerReport> servers = ask(known);
+        Configuration members = query.members(servers);
+        if (members == null && servers.stream().noneMatch(ServerReport::isStandalone)) {
+            members = membership; // ZooKeeper servers provide no membership during an outage
+        }
+        for (int round = 0; members != null && round < MAX_ROUNDS; round++) {
+            forgetChangedMembers(members, servers);
+            identify(members, servers);
+            servers.addAll(findOthers(members, servers));
+            Configuration newest = ServerQuery.newest(servers);
+            if (newest == null || newest.version() <= members.version()) {
+                break;
+            }
+            members = newest; // a given server was out of date
+        }
+        if (members != null) {
+            nameLast(members, servers);
+        }
+        if (servers.stream().anyMatch(server -> server.failure() == null && !known.containsKey(server.address()))) {
+            refresh(servers);
+        }
+        remember(servers);
+        servers.sort(Comparator.comparing(ServerReport::sid, Comparator.nullsLast(Comparator.naturalOrder())));
+        return new EnsembleReport(List.copyOf(servers), members);
+    }
+
+    /** Queries each server on its own daemon thread, so that an unresponsive server does not delay the others. */
+    private List<ServerReport> ask(Map<Address, @Nullable Long> addresses) {
+        List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
+        addresses.forEach(
+                (address, sid) -> asked.add(CompletableFuture.supplyAsync(() -> query.ask(address, sid), task -> {
+                    Thread thread = new Thread(task, "matriarch-ask");
+                    thread.setDaemon(true);
+                    thread.start();
+                })));
+        List<ServerReport> servers = new ArrayList<>();
+        asked.forEach(one -> servers.add(one.join()));
+        removeDuplicates(servers);
+        return servers;
+    }
+
+    /** Queries the responding servers again, all at once. Comparing zxids from different rounds would show a lag that does not exist. */
+    private void refresh(List<ServerReport> servers) {
+        Map<Address, @Nullable Long> responding = new LinkedHashMap<>();
+        servers.stream()
+                .filter(server -> server.failure() == null)
+                .forEach(server -> responding.put(server.address(), server.sid()));
+        servers.removeIf(server -> server.failure() == null);
+        servers.addAll(ask(responding));
+    }
+
+    /** Keeps one report of a server that responded at several addresses. */
+    private static void removeDuplicates(List<ServerReport> servers) {
+        Set<Long> seen = new HashSet<>();
+        servers.removeIf(server -> server.failure() == null && server.sid() != null && !seen.add(server.sid()));
+    }
+
+    /** Drops the discovered servers that a reconfiguration has removed or moved. */
+    private void forgetChangedMembers(Configuration members, List<ServerReport> servers) {
+        Configuration before = membership;
+        membership = members;
+        if (before == null || before.version() == members.version()) {
+            return;
+        }
+        disproved.clear();
+        servers.removeIf(server -> {
+            if (given.containsKey(server.address())) {
+                return false;
+            }
+            ServerId sid = new ServerId(Objects.requireNonNull(server.sid()));
+            return !Objects.equals(before.member(sid), members.member(sid));
+        });
+    }
+
+    /** Fills in the ids of the servers that are down or do not report their id. */
+    private void identify(Configuration members, List<ServerReport> servers) {
+        MemberLocator locator = new MemberLocator(members, servers, isSecure);
+        for (int i = 0; i < servers.size(); i++) {
+            ServerReport server = servers.get(i);
+            if (server.sid() != null || server.isStandalone()) {
+                continue;
+            }
+            Member declaring = locator.declaring(server.address());
+            ServerQuery.Identity identity = declaring == null && server.isServing() ? query.identity(server) : null;
+            Member member = declaring != null ? declaring : locator.onHostOf(server.address());
+            if (identity != null) {
+                servers.set(i, server.withSid(identity.sid()));
+            } else if (member != null && !has(servers, member)) {
+                servers.set(i, server.withSid(member.sid().value()));
+            }
+        }
+        removeDuplicates(servers);
+    }
+
+    /** Queries the members that are missing from {@code servers}. */
+    private List<ServerReport> findOthers(Configuration members, List<ServerReport> servers) {
+        boolean isServing = servers.stream().anyMatch(ServerReport::isServing);
+        if (!isServing) {
+            disproved.clear();
+        }
+        MemberLocator locator = new MemberLocator(members, servers, isSecure);
+        Map<Address, @Nullable Long> missing = new LinkedHashMap<>();
+        Set<Address> assumed = new HashSet<>();
+        for (Member member : members.members().values()) {
+            Location location = has(servers, member) ? null : locator.locate(member);
+            if (location != null
+                    && !disproved.contains(location.address())
+                    && servers.stream().noneMatch(server -> locator.isSame(server.address(), location.address()))) {
+                missing.put(location.address(), member.sid().value());
+                if (location.isAssumed()) {
+                    assumed.add(location.address());
+                }
+            }
+        }
+        List<ServerReport> found = ask(missing);
+        found.replaceAll(server -> {
+            long sid = Objects.requireNonNull(missing.get(server.address()));
+            return server.failure() != null || isMember(server, sid, members, assumed.contains(server.address()))
+                    ? server
+                    : ServerReport.unreachable(server.address(), sid, "another server responds at " + server.address());
+        });
+        // A serving ensemble has a second running member. If none responds, the assumed port is wrong.
+        long responding = countResponding(servers) + countResponding(found);
+        boolean isPortDoubtful = isServing && responding < 2;
+        // A given address that is down and has no id may belong to the same member.
+        boolean mayBeDuplicate = servers.stream().anyMatch(server -> server.sid() == null && server.failure() != null);
+        List<ServerReport> others = new ArrayList<>();
+        for (ServerReport server : found) {
+            if (server.failure() == null || !assumed.contains(server.address())) {
+                others.add(server);
+            } else if (isPortDoubtful) {
+                disproved.add(server.address());
+            } else if (!mayBeDuplicate) {
+                String failure = server.failure() + " (assuming the client address " + server.address() + ")";
+                others.add(ServerReport.unreachable(server.address(), server.sid(), failure));
+            }
+        }
+        return others;
+    }
+
+    private static long countResponding(List<ServerReport> servers) {
+        return servers.stream().filter(server -> server.failure() == null).count();
+    }
+
+    /** Returns false if the server is standalone, has another id or belongs to another ensemble. */
+    private boolean isMember(ServerReport server, long sid, Configuration members, boolean isAssumed) {
+        if (server.isStandalone() || !Long.valueOf(sid).equals(server.sid())) {
+            return false;
+        }
+        ServerQuery.Identity identity = isAssumed ? query.identity(server) : null;
+        return identity == null
+                || (identity.sid() == sid
+                        && quorumPorts(identity.members(), sid).equals(quorumPorts(members, sid)));
+    }
+
+    /** Two ensembles on one host differ in their quorum ports. Hosts are not comparable: a server may list itself as 0.0.0.0. */
+    private static List<Integer> quorumPorts(Configuration members, long sid) {
+        Member member = members.member(new ServerId(sid));
+        return member == null
+                ? List.of()
+                : member.addresses().stream().map(MemberAddress::quorumPort).toList();
+    }
+
+    /** If exactly one server has no id and exactly one id is unassigned, assigns that id to the server. */
+    private static void nameLast(Configuration members, List<ServerReport> servers) {
+        List<Member> free = members.members().values().stream()
+                .filter(member -> !has(servers, member))
+                .toList();
+        List<ServerReport> unnamed = servers.stream()
+                .filter(server -> server.sid() == null && !server.isStandalone())
+                .toList();
+        if (free.size() == 1 && unnamed.size() == 1) {
+            servers.set(
+                    servers.indexOf(unnamed.get(0)),
+                    unnamed.get(0).withSid(free.get(0).sid().value()));
+        }
+    }
+
+    private void remember(List<ServerReport> servers) {
+        discovered
+                .keySet()
+                .retainAll(servers.stream().map(ServerReport::address).toList());
+        for (ServerReport server : servers) {
+            Long sid = server.sid();
+            if (sid != null && given.containsKey(server.address())) {
+                given.put(server.address(), sid);
+            } else if (sid != null && (server.isServing() || server.standing() != null)) {
+                discovered.put(server.address(), sid);
+            }
+        }
+    }
+
+    private static boolean has(List<ServerReport> servers, Member member) {
+        return servers.stream()
+                .anyMatch(server -> Long.valueOf(member.sid().value()).equals(server.sid()));
+    }
+}

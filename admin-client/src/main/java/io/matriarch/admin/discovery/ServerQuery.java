@@ -1,0 +1,312 @@
+package io.matriarch.admin.discovery;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.JsonRecord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
+import io.matriarch.wire.election.PeerState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Queries one server. Tries {@code peer}, which only Matriarch supports, and falls back to {@code srvr}, {@code mntr} and {@code conf}. */
+final class ServerQuery {
+    private static final String WARNING_PREFIX = "WARNING: ";
+    private static final Map<String, PeerState> MODES =
+            Map.of("leader", PeerState.LEADING, "follower", PeerState.FOLLOWING, "observer", PeerState.OBSERVING);
+
+    private final JsonMapper mapper = new JsonMapper();
+    private final Network network;
+
+    ServerQuery(Network network) {
+        this.network = network;
+    }
+
+    /** Queries a server. Does not throw: a failure is recorded in the report. */
+    ServerReport ask(Address address, @Nullable Long sid) {
+        try {
+            List<String> warnings = new ArrayList<>();
+            Map<String, String> sizes = new TreeMap<>();
+            ServerReport report = queryPeer(address, warnings, sizes);
+            return report != null ? report : querySrvr(address, sid, warnings, sizes);
+        } catch (IOException e) {
+            return ServerReport.unreachable(address, sid, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the warnings of a Matriarch server; none if it does not respond. */
+    List<String> warnings(Address address) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            ServerReport unused = queryPeer(address, warnings, new TreeMap<>());
+        } catch (IOException e) {
+            // The caller reports an unreachable server.
+        }
+        return warnings;
+    }
+
+    /** A server's id and the membership that it knows. */
+    record Identity(long sid, Configuration members) {}
+
+    /** Returns the newest membership that {@code servers} know, or null if none provides it, as before ZooKeeper 3.5. */
+    @Nullable
+    Configuration members(List<ServerReport> servers) {
+        Configuration newest = newest(servers);
+        if (newest != null && servers.stream().anyMatch(server -> server.isServing() && server.standing() != null)) {
+            return newest;
+        }
+        // A server that is not serving may have missed a reconfiguration.
+        for (ServerReport server : servers) {
+            Identity identity = server.isServing() ? identity(server) : null;
+            if (identity != null) {
+                return identity.members();
+            }
+        }
+        return newest;
+    }
+
+    /** Returns the newest membership in the responses to {@code peer}, or null. */
+    static @Nullable Configuration newest(List<ServerReport> servers) {
+        return servers.stream()
+                .map(ServerQuery::reportedMembers)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(Configuration::version))
+                .orElse(null);
+    }
+
+    private static @Nullable Configuration reportedMembers(ServerReport server) {
+        PeerAnswer standing = server.standing();
+        try {
+            return standing == null ? null : Configuration.parse(standing.config());
+        } catch (MalformedException e) {
+            return null; // the server runs another release
+        }
+    }
+
+    /** Returns the identity of a server, or null if it is not available. Opens a session if the server does not support {@code peer}. */
+    @Nullable
+    Identity identity(ServerReport server) {
+        Configuration reported = reportedMembers(server);
+        if (reported != null) {
+            return new Identity(Objects.requireNonNull(server.sid()), reported);
+        } else if (!server.isServing() || server.isStandalone()) {
+            return null;
+        }
+        try (ReadingSession session = ReadingSession.open(server.address(), network)) {
+            Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
+            if (!(reply.body() instanceof Response.Data data) || data.data() == null) {
+                return null;
+            }
+            Configuration members = Configuration.parse(data.data().asUtf8());
+            // Compat: the highest byte of a session id is the lowest byte of the id of the server that created it.
+            long lowByte = session.id() >>> 56;
+            List<Long> matches = members.members().keySet().stream()
+                    .map(ServerId::value)
+                    .filter(sid -> (sid & 0xff) == lowByte)
+                    .toList();
+            return new Identity(matches.size() == 1 ? matches.get(0) : lowByte, members);
+        } catch (CannotVerifyException | MalformedException e) {
+            return null;
+        }
+    }
+
+    /** Returns null if the server does not support {@code peer}. Fills {@code warnings} and the tree's {@code sizes} in either case. */
+    private @Nullable ServerReport queryPeer(Address address, List<String> warnings, Map<String, String> sizes)
+            throws IOException {
+        long beganNanos = System.nanoTime();
+        String answer;
+        try {
+            answer = FourLetterWord.ask(network, address, "peer");
+        } catch (FourLetterWord.NotAllowedException e) {
+            return null;
+        } catch (IOException e) {
+            // Compat: ZooKeeper resets the connection on an unknown command. The next command shows whether the server
+            // is up.
+            return null;
+        }
+        long tookMicros = (System.nanoTime() - beganNanos) / 1000;
+        try {
+            JsonNode fields = mapper.readTree(answer);
+            fields.path("warnings").forEach(warning -> warnings.add(warning.asText()));
+            PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
+            long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
+            for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
+                sizes.put(name, fields.path(name).asText());
+            }
+            // An older release has the sizes only in its metrics. The leader's are sufficient.
+            boolean needsMetrics = !fields.has("znodes") && standing.state() == PeerState.LEADING;
+            return toReport(
+                    address,
+                    standing,
+                    fields.path("atMicros").asLong() - hereMicros,
+                    tookMicros / 2 + 1000,
+                    warnings,
+                    keeper(fields),
+                    needsMetrics ? tree(askMore(address, "srvr", ": "), askMore(address, "mntr", "\t")) : tree(sizes));
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            answer.lines()
+                    .filter(line -> line.startsWith(WARNING_PREFIX))
+                    .forEach(line -> warnings.add(line.substring(WARNING_PREFIX.length())));
+            sizes.putAll(lines(answer, ": "));
+            return null; // standalone, still starting, or another release
+        }
+    }
+
+    private static ServerReport.@Nullable Keeper keeper(JsonNode fields) {
+        List<String> flags = new ArrayList<>();
+        fields.path("keeperFlags").forEach(flag -> flags.add(flag.asText()));
+        return fields.has("keeperEnabled")
+                ? new ServerReport.Keeper(
+                        fields.path("keeperEnabled").asBoolean(),
+                        flags,
+                        fields.path("keeperReason").asText())
+                : null;
+    }
+
+    private static ServerReport toReport(
+            Address address,
+            PeerAnswer standing,
+            long aheadMicros,
+            long errorMicros,
+            List<String> warnings,
+            ServerReport.@Nullable Keeper keeper,
+            @Nullable TreeUsage tree) {
+        ServerReport.FsyncLatency force = standing.forces() == 0
+                ? null
+                : new ServerReport.FsyncLatency(standing.forceMedianMicros(), standing.forceMaxMicros());
+        return new ServerReport(
+                address,
+                standing.sid().value(),
+                null,
+                standing.version().split(",")[0],
+                standing.state(),
+                standing.isServing(),
+                standing.currentEpoch(),
+                standing.lastLogged(),
+                standing.clients(),
+                force,
+                standing,
+                aheadMicros,
+                errorMicros,
+                List.copyOf(warnings),
+                keeper,
+                tree);
+    }
+
+    private ServerReport querySrvr(
+            Address address, @Nullable Long sid, List<String> warnings, Map<String, String> sizes) throws IOException {
+        Map<String, String> told = lines(FourLetterWord.ask(network, address, "srvr"), ": ");
+        Map<String, String> more = askMore(address, "mntr", "\t");
+        Map<String, String> conf = sid == null ? askMore(address, "conf", "=") : Map.of();
+        String mode = told.getOrDefault("Mode", "");
+        boolean isStandalone = mode.equals("standalone");
+        PeerState role = MODES.get(mode);
+        Zxid zxid = zxid(told.getOrDefault("Zxid", ""));
+        return new ServerReport(
+                address,
+                sid != null ? sid : number(conf.get("serverId")),
+                null,
+                told.getOrDefault("Zookeeper version", "?").split(",")[0],
+                role == null && !isStandalone ? PeerState.LOOKING : role,
+                role != null || isStandalone,
+                zxid.epoch(),
+                zxid,
+                (int) Math.max(0, orZero(number(told.get("Connections"))) - 1),
+                force(more),
+                null,
+                0,
+                0,
+                List.copyOf(warnings),
+                null,
+                sizes.containsKey("znodes") ? tree(sizes) : tree(told, more));
+    }
+
+    private static @Nullable TreeUsage tree(Map<String, String> sizes) {
+        Long znodes = number(sizes.get("znodes"));
+        return znodes == null
+                ? null
+                : new TreeUsage(znodes, number(sizes.get("treeHeapBytes")), number(sizes.get("treeLimitBytes")));
+    }
+
+    /** Compat: srvr counts the root twice. */
+    private static @Nullable TreeUsage tree(Map<String, String> srvr, Map<String, String> mntr) {
+        Long count = number(srvr.get("Node count"));
+        return count == null
+                ? null
+                : new TreeUsage(
+                        count - 1,
+                        number(mntr.get("zk_matriarch_tree_heap_bytes")),
+                        number(mntr.get("zk_matriarch_tree_heap_limit_bytes")));
+    }
+
+    private Map<String, String> askMore(Address address, String word, String separator) {
+        try {
+            return lines(FourLetterWord.ask(network, address, word), separator);
+        } catch (IOException e) {
+            return Map.of(); // not on the whitelist by default
+        }
+    }
+
+    /** Compat: ZooKeeper reports fsync latency since 3.6, in whole milliseconds. */
+    private static ServerReport.@Nullable FsyncLatency force(Map<String, String> metrics) {
+        String average = metrics.get("zk_avg_fsynctime");
+        Long max = number(metrics.get("zk_max_fsynctime"));
+        try {
+            return average == null || max == null
+                    ? null
+                    : new ServerReport.FsyncLatency(Math.round(Double.parseDouble(average) * 1000), max * 1000);
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    private static Map<String, String> lines(String answer, String separator) {
+        Map<String, String> lines = new TreeMap<>();
+        answer.lines().forEach(line -> {
+            int at = line.indexOf(separator);
+            if (at > 0) {
+                lines.putIfAbsent(
+                        line.substring(0, at),
+                        line.substring(at + separator.length()).strip());
+            }
+        });
+        return lines;
+    }
+
+    private static Zxid zxid(String text) {
+        try {
+            return text.startsWith("0x") ? new Zxid(Long.parseUnsignedLong(text.substring(2), 16)) : Zxid.NONE;
+        } catch (NumberFormatException e) {
+            return Zxid.NONE;
+        }
+    }
+
+    private static @Nullable Long number(@Nullable String text) {
+        try {
+            return text == null ? null : Long.valueOf(text.strip());
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    private static long orZero(@Nullable Long number) {
+        return number == null ? 0 : number;
+    }
+}

@@ -1,0 +1,142 @@
+package io.matriarch.admin.discovery;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.PeerState;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that one Matriarch or ZooKeeper server reports.
+ *
+ * @param address the client address that was queried
+ * @param sid the server id, or null if it is unknown (ZooKeeper does not report it by default)
+ * @param failure the reason why the query failed, or null
+ * @param version the server version, or "" if the query failed
+ * @param role the role, or null if the query failed or the server is standalone
+ * @param isServing whether the server is serving clients
+ * @param epoch the epoch that the server would vote with
+ * @param zxid the zxid that the server would vote with; for ZooKeeper, the last applied zxid
+ * @param clients the number of client connections
+ * @param force the fsync latency of the transaction log, or null if it is not reported
+ * @param standing the full response to {@code peer}, or null for a ZooKeeper server
+ * @param aheadMicros how far the server's clock is ahead of the local clock, or 0 if unknown
+ * @param errorMicros the maximum error of {@code aheadMicros}
+ * @param warnings conditions that the server itself reports, such as low disk space
+ * @param keeper the state of ClickHouse Keeper's extensions, or null if it is not reported
+ * @param tree the size of the tree, or null if it is not reported
+ */
+public record ServerReport(
+        Address address,
+        @Nullable Long sid,
+        @Nullable String failure,
+        String version,
+        @Nullable PeerState role,
+        boolean isServing,
+        long epoch,
+        Zxid zxid,
+        int clients,
+        @Nullable FsyncLatency force,
+        @Nullable PeerAnswer standing,
+        long aheadMicros,
+        long errorMicros,
+        List<String> warnings,
+        @Nullable Keeper keeper,
+        @Nullable TreeUsage tree) {
+    /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
+    public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
+            .thenComparing(ServerReport::zxid)
+            .thenComparingLong(server -> server.sid() == null ? Long.MIN_VALUE : server.sid());
+
+    /** The fsync latency of the transaction log. For ZooKeeper servers, the average is used as the median. */
+    public record FsyncLatency(long medianMicros, long maxMicros) {}
+
+    /** Whether a server has the Keeper setting, the feature flags that it announces, and why flags are missing. */
+    public record Keeper(boolean isEnabled, List<String> flags, String reason) {}
+
+    /** Creates a report without warnings. */
+    public ServerReport(
+            Address address,
+            @Nullable Long sid,
+            @Nullable String failure,
+            String version,
+            @Nullable PeerState role,
+            boolean isServing,
+            long epoch,
+            Zxid zxid,
+            int clients,
+            @Nullable FsyncLatency force,
+            @Nullable PeerAnswer standing,
+            long aheadMicros,
+            long errorMicros) {
+        this(
+                address,
+                sid,
+                failure,
+                version,
+                role,
+                isServing,
+                epoch,
+                zxid,
+                clients,
+                force,
+                standing,
+                aheadMicros,
+                errorMicros,
+                List.of(),
+                null,
+                null);
+    }
+
+    static ServerReport unreachable(Address address, @Nullable Long sid, String failure) {
+        return new ServerReport(address, sid, failure, "", null, false, -1, Zxid.NONE, 0, null, null, 0, 0);
+    }
+
+    ServerReport withSid(long known) {
+        return new ServerReport(
+                address,
+                known,
+                failure,
+                version,
+                role,
+                isServing,
+                epoch,
+                zxid,
+                clients,
+                force,
+                standing,
+                aheadMicros,
+                errorMicros,
+                warnings,
+                keeper,
+                tree);
+    }
+
+    public boolean isLeading() {
+        return role == PeerState.LEADING && isServing;
+    }
+
+    /** Returns whether the server runs standalone. */
+    public boolean isStandalone() {
+        return role == null && failure == null;
+    }
+
+    /** Returns whether the server is serving as a follower or observer. */
+    boolean isLed() {
+        return isServing && (role == PeerState.FOLLOWING || role == PeerState.OBSERVING);
+    }
+
+    /** Returns the id of this server's leader, or null if it has none or does not report it (ZooKeeper does not). */
+    public @Nullable Long leader() {
+        return isLed() && standing != null && !standing.leader().equals(PeerAnswer.NOBODY)
+                ? standing.leader().value()
+                : null;
+    }
+
+    /** Returns the display name: the server id if known, otherwise the address. */
+    public String name() {
+        return sid == null ? address.toString() : "server " + sid;
+    }
+}

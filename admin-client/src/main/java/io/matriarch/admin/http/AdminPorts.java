@@ -1,0 +1,55 @@
+package io.matriarch.admin.http;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds the admin ports of running Matriarch servers through their client ports. */
+public final class AdminPorts {
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    private AdminPorts() {}
+
+    /** Queries all servers at once. Omits a server that is down, runs ZooKeeper or has no admin port. */
+    public static List<URI> of(List<Address> servers, ClientAccess access) {
+        Network network = new Network(null, TIMEOUT_MILLIS, access);
+        List<CompletableFuture<Optional<URI>>> queries = servers.stream()
+                .map(server -> CompletableFuture.supplyAsync(
+                        () -> query(network, server), task -> new Thread(task, "history-query").start()))
+                .toList();
+        return queries.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<URI> query(Network network, Address server) {
+        try {
+            URI own = new URI(new JsonMapper()
+                    .readTree(FourLetterWord.ask(network, server, "peer"))
+                    .path("adminUrl")
+                    .asText());
+            String host = own.getHost();
+            if (host == null) {
+                return Optional.empty();
+            }
+            // These addresses mean something only on the server's machine.
+            boolean isLocal = host.matches("[0.]+|\\[[0:]+1?]|localhost|127\\.0\\.0\\.1");
+            return Optional.of(
+                    isLocal
+                            ? new URI(own.getScheme(), null, server.host(), own.getPort(), own.getPath(), null, null)
+                            : own);
+        } catch (IOException | URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
+}

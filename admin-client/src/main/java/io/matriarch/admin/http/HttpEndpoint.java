@@ -1,0 +1,85 @@
+package io.matriarch.admin.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** A small HTTP server that responds to GET and HEAD requests for fixed paths. */
+public final class HttpEndpoint implements AutoCloseable {
+    /** The timeout in seconds for reading a request and for writing a response. */
+    private static final String LONGEST_SECONDS = "5";
+
+    private static final int THREADS = 2;
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
+        Thread thread = new Thread(task, "http");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Writes the response to a request for the path. */
+    @FunctionalInterface
+    public interface Responder {
+        /** {@code isBodyWanted} is false for HEAD. */
+        void respond(HttpExchange exchange, boolean isBodyWanted) throws IOException;
+    }
+
+    private HttpEndpoint(HttpServer server) {
+        this.server = server;
+    }
+
+    /**
+     * Binds the address and starts serving.
+     *
+     * @throws IOException if the address cannot be bound
+     */
+    public static HttpEndpoint start(InetSocketAddress address, String path, Responder responder) throws IOException {
+        bound("sun.net.httpserver.maxReqTime");
+        bound("sun.net.httpserver.maxRspTime");
+        HttpEndpoint endpoint = new HttpEndpoint(HttpServer.create(address, 0));
+        endpoint.server.setExecutor(endpoint.threads);
+        endpoint.serve(path, responder);
+        endpoint.server.start();
+        return endpoint;
+    }
+
+    /** Serves one more path. */
+    public void serve(String path, Responder responder) {
+        server.createContext(path, exchange -> route(exchange, path, responder));
+    }
+
+    /** Sets a timeout of the JDK's HTTP server, which reads it from a system property and has none by default. */
+    private static void bound(String property) {
+        if (System.getProperty(property) == null) {
+            System.setProperty(property, LONGEST_SECONDS);
+        }
+    }
+
+    private static void route(HttpExchange exchange, String path, Responder responder) throws IOException {
+        try (exchange) {
+            String method = exchange.getRequestMethod();
+            if (!exchange.getRequestURI().getPath().equals(path)) {
+                exchange.sendResponseHeaders(404, -1);
+            } else if (!method.equals("GET") && !method.equals("HEAD")) {
+                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+                exchange.sendResponseHeaders(405, -1);
+            } else {
+                responder.respond(exchange, method.equals("GET"));
+            }
+        }
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

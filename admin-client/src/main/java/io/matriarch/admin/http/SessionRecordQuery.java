@@ -1,0 +1,84 @@
+package io.matriarch.admin.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.server.history.SessionClient;
+import io.matriarch.wire.Zxid;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads the session record of a running server through its admin port. */
+public final class SessionRecordQuery {
+    private static final int TIMEOUT_MILLIS = 15_000;
+
+    private SessionRecordQuery() {}
+
+    /**
+     * Passes each entry of the record to {@code entries}.
+     *
+     * @param url the admin port's URL, with a path only if {@code admin.commandURL} is not the default
+     * @throws IOException with a message for the operator
+     */
+    public static void read(URI url, ClientAccess access, Consumer<SessionClient> entries) throws IOException {
+        String path = url.getRawPath().replaceFirst("(/session_record)?/?$", "/");
+        AdminClient admin = new AdminClient(url.resolve(path), new Network(null, TIMEOUT_MILLIS, access));
+        for (long from = 0; ; ) {
+            JsonNode page = page(admin, from);
+            for (JsonNode entry : page.path("entries")) {
+                List<String> users = new ArrayList<>();
+                entry.path("users").forEach(user -> users.add(user.asText()));
+                entries.accept(new SessionClient(
+                        hex(entry, "session_id"),
+                        new Zxid(hex(entry, "after_zxid")),
+                        entry.path("cxid").asInt(),
+                        entry.path("time").asLong(),
+                        entry.path("address").asText(),
+                        users));
+            }
+            if (!page.has("next") || Long.compareUnsigned(hex(page, "next"), from) <= 0) {
+                return;
+            }
+            from = hex(page, "next");
+        }
+    }
+
+    private static JsonNode page(AdminClient admin, long from) throws IOException {
+        AdminClient.Reply reply;
+        try {
+            reply = admin.sessionRecord(from);
+        } catch (ConnectException | NoRouteToHostException | UnknownHostException e) {
+            throw new IOException("cannot connect. Check the host and the admin port", e);
+        } catch (SocketTimeoutException e) {
+            throw new IOException("request timed out", e);
+        }
+        int status = reply.status();
+        JsonNode page = reply.fields();
+        if (status == 401 || status == 403) {
+            throw new IOException("not authorized (HTTP " + status
+                    + "). Pass an administrator's credentials with --auth digest:FILE");
+        } else if (page.hasNonNull("error")) {
+            String error = page.path("error").asText();
+            throw new IOException(error.startsWith("Unknown command") ? "this server keeps no session record" : error);
+        } else if (!page.path("entries").isArray()) {
+            throw new IOException(
+                    "HTTP " + status + " is not a response of an admin port. Check the port and admin.commandURL");
+        }
+        return page;
+    }
+
+    private static long hex(JsonNode node, String field) throws IOException {
+        String text = node.path(field).asText();
+        if (!text.matches("0x[0-9a-f]{1,16}")) {
+            throw new IOException("the response has an invalid " + field + " '" + text + "'");
+        }
+        return Long.parseUnsignedLong(text.substring(2), 16);
+    }
+}

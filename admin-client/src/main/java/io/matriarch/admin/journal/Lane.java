@@ -1,0 +1,122 @@
+package io.matriarch.admin.journal;
+
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.journal.JournalEntry;
+import io.matriarch.wire.election.PeerState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The states of one server during an election, as consecutive intervals that cover the displayed time range. */
+final class Lane {
+    /** A server state, with its color and legend label. */
+    enum State {
+        LOOKING("#f2b134", "looking for a leader"),
+        DISCOVERY("#a9d6f5", "discovery"),
+        SYNCHRONIZATION("#3d8fd1", "synchronization"),
+        LEADING("#1b7f4b", "leading"),
+        FOLLOWING("#93d3a2", "following"),
+        OBSERVING("#c9b8e8", "observing"),
+        DOWN("#ffffff", "not running"),
+        UNKNOWN("#ececec", "no journal available");
+
+        final String colour;
+        final String words;
+
+        State(String colour, String words) {
+            this.colour = colour;
+            this.words = words;
+        }
+    }
+
+    record Interval(long fromMicros, long toMicros, State doing) {}
+
+    private final Election election;
+    private final long sid;
+    private final long endMicros;
+    private final List<Interval> intervals = new ArrayList<>();
+    private State doing = State.UNKNOWN;
+    private long sinceMicros;
+
+    private Lane(Election election, long sid, long fromMicros, long endMicros) {
+        this.election = election;
+        this.sid = sid;
+        this.sinceMicros = fromMicros;
+        this.endMicros = endMicros;
+    }
+
+    static List<Interval> of(Election election, long sid, long fromMicros, long endMicros) {
+        Lane lane = new Lane(election, sid, fromMicros, endMicros);
+        lane.fill();
+        return lane.intervals;
+    }
+
+    private void fill() {
+        ServerEpisode term = election.participant(sid);
+        ServerEpisode late = election.later().stream()
+                .filter(one -> one.sid() == sid)
+                .findFirst()
+                .orElse(null);
+        TimedEvent stop = stop();
+        boolean wasLeading = Long.valueOf(sid).equals(Phase.previousLeader(election));
+        if (term != null) {
+            doing = term.isStart() ? State.DOWN : wasLeading ? State.LEADING : served();
+            term.moments().forEach(this::take);
+        } else if (stop != null || late != null || wasLeading) {
+            doing = wasLeading ? State.LEADING : State.FOLLOWING;
+            Long lastSign = Phase.lastSignMicros(election);
+            change(stop != null ? stop.micros() : lastSign == null ? sinceMicros : lastSign, State.DOWN);
+        }
+        if (late != null) {
+            late.moments().forEach(this::take);
+        }
+        change(endMicros, doing);
+        intervals.add(new Interval(sinceMicros, endMicros, doing));
+        intervals.removeIf(interval -> interval.toMicros() <= interval.fromMicros());
+    }
+
+    private State served() {
+        return election.isVoter(sid) ? State.FOLLOWING : State.OBSERVING;
+    }
+
+    private @Nullable TimedEvent stop() {
+        return election.before().stream()
+                .filter(term -> term.sid() == sid)
+                .flatMap(term -> term.service().stream())
+                .filter(moment -> moment.event() instanceof JournalEntry.Stopped)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void take(TimedEvent moment) {
+        Record event = moment.event();
+        if (event instanceof TraceEvent.ElectionStarted || event instanceof TraceEvent.LeaderLost) {
+            change(moment.micros(), State.LOOKING);
+        } else if (event instanceof JournalEntry.Stopped) {
+            change(moment.micros(), State.DOWN);
+        } else if (event instanceof TraceEvent.PhaseEntered entered) {
+            change(moment.micros(), doingIn(entered.phase()));
+        } else if (event instanceof TraceEvent.LeaderEstablished) {
+            change(moment.micros(), State.LEADING);
+        } else if (event instanceof TraceEvent.RoleChanged changed && changed.to() == PeerState.LOOKING) {
+            change(moment.micros(), State.LOOKING);
+        }
+    }
+
+    private State doingIn(String phase) {
+        return switch (phase) {
+            case "discovery" -> State.DISCOVERY;
+            case "synchronization" -> State.SYNCHRONIZATION;
+            default -> served();
+        };
+    }
+
+    private void change(long atMicros, State next) {
+        long at = Math.min(Math.max(atMicros, sinceMicros), endMicros);
+        if (next != doing) {
+            intervals.add(new Interval(sinceMicros, at, doing));
+            sinceMicros = at;
+            doing = next;
+        }
+    }
+}

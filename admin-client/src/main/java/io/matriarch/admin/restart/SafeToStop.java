@@ -1,0 +1,87 @@
+package io.matriarch.admin.restart;
+
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.wire.election.PeerState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of checking whether a server can be stopped without an outage.
+ *
+ * @param isSafe whether the other servers can keep serving
+ * @param reason the explanation for the user
+ */
+public record SafeToStop(boolean isSafe, String reason) {
+    /** The maximum lag, in transactions, of a follower that counts as caught up. It allows for transactions in flight. */
+    public static final long MAX_LAG = 1000;
+
+    /** Checks whether {@code server} is safe to stop. */
+    public static SafeToStop of(EnsembleReport ensemble, ServerReport server) {
+        ServerReport leader = ensemble.leader();
+        if (leader != null && !ensemble.isMember(server)) {
+            return new SafeToStop(true, server.name() + " is not a member: stopping it affects only its own clients");
+        } else if (leader == null && ensemble.isLedByAnother()) {
+            return new SafeToStop(false, "the leader was not reached, so the lag of the other servers is unknown");
+        } else if (leader == null) {
+            return new SafeToStop(false, "there is no leader: stopping a server now could prevent an election");
+        } else if (!ensemble.isVoter(server)) {
+            return new SafeToStop(true, server.name() + " is an observer: stopping it affects only its own clients");
+        }
+        List<ServerReport> left = ensemble.servingVotersWithout(server);
+        if (!ensemble.isQuorum(left)) {
+            return new SafeToStop(
+                    false,
+                    "without " + server.name() + ", " + left.size() + " of " + ensemble.voterCount()
+                            + " voters would remain, which is not a quorum: " + missing(ensemble, server));
+        }
+        return judgeLag(ensemble, server, leader, left);
+    }
+
+    private static SafeToStop judgeLag(
+            EnsembleReport ensemble, ServerReport server, ServerReport leader, List<ServerReport> left) {
+        List<ServerReport> close =
+                left.stream().filter(one -> lag(leader, one) <= MAX_LAG).toList();
+        if (!ensemble.isQuorum(close)) {
+            return new SafeToStop(
+                    false, "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
+        }
+        if (server.failure() != null) {
+            return new SafeToStop(
+                    true, server.name() + " does not respond, and the other servers have a quorum" + " without it");
+        }
+        String rest = left.size() + " of " + ensemble.voterCount() + " voters remain";
+        return new SafeToStop(
+                true,
+                server.equals(leader)
+                        ? server.name() + " is the leader: transfer leadership first, or clients will wait for an"
+                                + " election; " + rest
+                        : rest);
+    }
+
+    private static String missing(EnsembleReport ensemble, ServerReport server) {
+        List<String> absent = new ArrayList<>(ensemble.servers().stream()
+                .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !one.isServing())
+                .map(one -> one.name() + (one.failure() == null ? " is " + doing(one) : " does not respond"))
+                .toList());
+        absent.addAll(ensemble.unaskedInWords());
+        return absent.isEmpty() ? "the ensemble has too few voters" : String.join(", ", absent);
+    }
+
+    private static String doing(ServerReport server) {
+        boolean isJoining = server.role() == PeerState.FOLLOWING || server.role() == PeerState.LEADING;
+        return isJoining ? "synchronizing" : "looking for a leader";
+    }
+
+    /**
+     * Returns the number of transactions that {@code server} is behind {@code leader}, or {@code Long.MAX_VALUE} if it is in an older
+     * epoch.
+     */
+    public static long lag(ServerReport leader, ServerReport server) {
+        if (leader.zxid().epoch() > server.zxid().epoch()) {
+            // A server that has joined the leader's epoch has all transactions of earlier epochs.
+            return server.epoch() >= leader.epoch() ? leader.zxid().counter() : Long.MAX_VALUE;
+        }
+        return Math.max(0, leader.zxid().value() - server.zxid().value());
+    }
+}

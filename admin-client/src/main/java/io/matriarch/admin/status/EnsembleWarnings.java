@@ -1,0 +1,207 @@
+package io.matriarch.admin.status;
+
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.core.tree.LeaseWait;
+import io.matriarch.server.client.PeerAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the warnings for an operator from an ensemble report. Each warning gives the server, the problem and the fix. */
+public final class EnsembleWarnings {
+    /** The median fsync latency above which a warning is given. A slow fsync delays every write. */
+    private static final long SLOW_FORCE_MICROS = 50_000;
+
+    private static final long VERY_SLOW_FORCE_MICROS = 1_000_000;
+    private static final long CLOCKS_APART_MICROS = 500_000;
+    private static final Pattern RELEASE = Pattern.compile("^(\\d+)\\.(\\d+)\\.(\\d+).*");
+
+    private final EnsembleReport ensemble;
+    private final @Nullable FailoverForecast forecast;
+    private final List<String> found = new ArrayList<>();
+
+    private EnsembleWarnings(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
+        this.ensemble = ensemble;
+        this.forecast = forecast;
+    }
+
+    /** Returns all warnings, the most severe first. */
+    public static List<String> of(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
+        EnsembleWarnings concerns = new EnsembleWarnings(ensemble, forecast);
+        concerns.leadership();
+        concerns.leaseWait();
+        concerns.members();
+        ServerReport leader = ensemble.leader();
+        for (ServerReport server : ensemble.servers()) {
+            if (server.failure() == null && ensemble.isMember(server)) {
+                concerns.server(server, leader);
+            }
+        }
+        concerns.clocks();
+        concerns.versions();
+        concerns.found.addAll(new KeeperSummary(ensemble).warnings());
+        return concerns.found;
+    }
+
+    private void leadership() {
+        List<ServerReport> leaders =
+                ensemble.servers().stream().filter(ServerReport::isLeading).toList();
+        if (leaders.isEmpty() && !ensemble.isUnreachable() && !ensemble.isStandalone()) {
+            withoutLeader();
+        } else if (leaders.size() > 1) {
+            found.add("several servers claim to be the leader: "
+                    + String.join(", ", leaders.stream().map(ServerReport::name).toList())
+                    + "; retry, and if this persists, the servers with older epochs are partitioned");
+        }
+        FailoverForecast next = forecast;
+        if (!leaders.isEmpty() && next != null && next.successor() == null) {
+            found.add("the ensemble would lose its quorum if the leader failed: restore the missing voters first");
+        }
+    }
+
+    private void withoutLeader() {
+        if (ensemble.isLedByAnother()) {
+            boolean isKnown = ensemble.followerReportingLeader() != null;
+            if (!isKnown && ensemble.unasked().isEmpty() && ensemble.lacksAddresses()) {
+                found.add("the leader was not reached: list all servers with --servers, or use --config");
+            }
+        } else if (ensemble.couldBeQuorum(List.of(), true) && !ensemble.lacksAddresses()) {
+            found.add("no responding server has a leader, and too few servers respond to elect one: start the others,"
+                    + " or check the network");
+        } else if (ensemble.couldBeQuorum(List.of(), true)) {
+            found.add("no responding server has a leader, but the other servers may have one: list all servers with"
+                    + " --servers, or"
+                    + " use --config");
+        } else {
+            found.add("there is no leader, so writes are not possible: run 'matriarch explain'");
+        }
+    }
+
+    /** Every serving server reports the wait, but it is a state of the ensemble. */
+    private void leaseWait() {
+        ensemble.servers().stream()
+                .filter(server -> server.isStandalone() || ensemble.isMember(server))
+                .flatMap(server -> server.warnings().stream())
+                .filter(LeaseWait::isWarning)
+                .findFirst()
+                .ifPresent(found::add);
+    }
+
+    private void members() {
+        for (ServerReport server : ensemble.servers()) {
+            if (!ensemble.isMember(server) && !server.isStandalone()) {
+                found.add(server.name() + " is not a member of this ensemble"
+                        + (server.failure() == null
+                                ? ": stop it if it was removed, or add it with reconfig"
+                                : " and did not respond: remove it from the list of servers"));
+            } else if (server.failure() != null) {
+                found.add(server.name() + " did not respond: " + server.failure());
+            } else if (server.isStandalone() && !ensemble.isStandalone()) {
+                found.add(server.name() + " is standalone and not a member of this ensemble");
+            }
+        }
+        boolean isOne = ensemble.unaskedCount() == ensemble.unasked().size();
+        for (String unasked : ensemble.unaskedInWords()) {
+            found.add(unasked + ": add " + (isOne ? "its client address" : "their client addresses")
+                    + " to --servers, or use --config");
+        }
+    }
+
+    private void server(ServerReport server, @Nullable ServerReport leader) {
+        if (!server.isServing()) {
+            found.add(server.name() + " is not serving clients: it has not joined a leader");
+        } else if (leader != null && !server.equals(leader) && !server.isStandalone()) {
+            long lag = SafeToStop.lag(leader, server);
+            if (lag > SafeToStop.MAX_LAG) {
+                found.add(server.name() + " lags behind the leader by "
+                        + (lag == Long.MAX_VALUE ? "an epoch" : lag + " transactions")
+                        + ": its disk or network is too slow");
+            }
+        }
+        server.warnings().stream()
+                .filter(warning -> !LeaseWait.isWarning(warning))
+                .forEach(warning -> found.add(server.name() + ": " + warning));
+        ServerReport.FsyncLatency force = server.force();
+        if (force != null && (force.medianMicros() > SLOW_FORCE_MICROS || force.maxMicros() > VERY_SLOW_FORCE_MICROS)) {
+            found.add(server.name() + " has an fsync latency of " + millis(force.medianMicros()) + " ms, with a"
+                    + " maximum of "
+                    + millis(force.maxMicros()) + " ms: put dataLogDir on a dedicated disk");
+        }
+        PeerAnswer standing = server.standing();
+        if (standing != null && standing.digestMismatches() > 0) {
+            found.add(server.name() + " found " + standing.digestMismatches()
+                    + " digest mismatches between its tree and the leader's; run 'matriarch ensemble verify' to see"
+                    + " whether the data differs");
+        }
+    }
+
+    private void clocks() {
+        ServerReport ahead = null;
+        ServerReport behind = null;
+        for (ServerReport server : ensemble.servers()) {
+            if (server.standing() != null) {
+                ahead = ahead == null || server.aheadMicros() > ahead.aheadMicros() ? server : ahead;
+                behind = behind == null || server.aheadMicros() < behind.aheadMicros() ? server : behind;
+            }
+        }
+        if (ahead == null || behind == null) {
+            return;
+        }
+        long apart = ahead.aheadMicros() - behind.aheadMicros() - ahead.errorMicros() - behind.errorMicros();
+        if (apart > CLOCKS_APART_MICROS) {
+            found.add("the clock of " + ahead.name() + " is " + millis(apart) + " ms ahead of that of " + behind.name()
+                    + ": znode and log timestamps are unreliable; synchronize the clocks with NTP");
+        }
+    }
+
+    // --- versions ----------------------------------------------------------------------------------------------------
+
+    private void versions() {
+        Map<String, List<String>> byVersion = new TreeMap<>();
+        for (ServerReport server : ensemble.servers()) {
+            if (server.failure() == null && ensemble.isVoter(server)) {
+                byVersion
+                        .computeIfAbsent(server.version(), none -> new ArrayList<>())
+                        .add(server.name());
+            }
+        }
+        byVersion.forEach((version, servers) -> {
+            String defect = defectOf(version);
+            if (defect != null) {
+                found.add(String.join(", ", servers) + " with " + version.split("-")[0] + ": " + defect);
+            }
+        });
+    }
+
+    /** Returns the known defect of a ZooKeeper release (see docs/compatibility.md), or null if no action is needed. */
+    static @Nullable String defectOf(String version) {
+        Matcher release = RELEASE.matcher(version);
+        if (version.contains("matriarch") || !release.matches()) {
+            return null;
+        }
+        int minor = Integer.parseInt(release.group(2));
+        int patch = Integer.parseInt(release.group(3));
+        if (minor == 9 && patch == 3) {
+            return "this release can replicate gaps in its history to other servers (ZOOKEEPER-4925): upgrade";
+        }
+        boolean isFixed = minor > 9 || (minor == 9 && patch >= 2) || (minor == 8 && patch >= 5);
+        return isFixed
+                ? null
+                : "a power failure on several servers can lose acknowledged writes (ZOOKEEPER-4643, 4646, 4785):"
+                        + " upgrade to"
+                        + " 3.8.5, 3.9.4 or later";
+    }
+
+    private static String millis(long micros) {
+        return micros < 100_000
+                ? String.format(Locale.ROOT, "%.1f", micros / 1000.0)
+                : String.format(Locale.ROOT, "%,d", micros / 1000);
+    }
+}

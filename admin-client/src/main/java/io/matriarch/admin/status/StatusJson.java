@@ -1,0 +1,110 @@
+package io.matriarch.admin.status;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.server.client.PeerAnswer;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the content of {@link StatusText} as one JSON object. Zxids are hexadecimal strings. */
+public final class StatusJson {
+    private final JsonMapper mapper = new JsonMapper();
+
+    public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
+        try {
+            return mapper.writeValueAsString(node(ensemble, forecast, concerns));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException("cannot write the status as JSON", e);
+        }
+    }
+
+    ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
+        ObjectNode root = mapper.createObjectNode();
+        ServerReport leader = ensemble.leader();
+        // A follower may report the id of a leader that was not reached.
+        ServerReport follower = leader == null ? ensemble.followerReportingLeader() : null;
+        root.put("leader", leader != null ? leader.sid() : follower != null ? follower.leader() : null);
+        root.put("epoch", leader != null ? (Long) leader.epoch() : follower != null ? follower.epoch() : null);
+        root.put("voters", ensemble.voterCount());
+        root.put("servingVoters", ensemble.servingVoters().size());
+        ArrayNode servers = root.putArray("servers");
+        ensemble.servers().forEach(server -> server(servers.addObject(), ensemble, server, leader));
+        TreeSummary tree = TreeSummary.of(ensemble);
+        if (tree != null) {
+            tree.writeTo(root.putObject("tree"));
+        }
+        if (forecast != null) {
+            forecast(root.putObject("ifLeaderDied"), forecast);
+        }
+        ArrayNode unasked = root.putArray("notAsked");
+        ensemble.unasked().forEach(unasked::add);
+        ArrayNode warnings = root.putArray("warnings");
+        concerns.forEach(warnings::add);
+        return root;
+    }
+
+    private static void server(
+            ObjectNode node, EnsembleReport ensemble, ServerReport server, @Nullable ServerReport leader) {
+        node.put("address", server.address().toString());
+        node.put("sid", server.sid());
+        node.put("member", ensemble.isMember(server));
+        node.put("failure", server.failure());
+        if (server.failure() != null) {
+            return;
+        }
+        node.put("version", server.version());
+        ServerRelease release = ServerRelease.of(server.version());
+        node.put("product", release.product());
+        node.put("release", release.product() == null ? null : release.release());
+        node.put(
+                "role",
+                server.role() == null ? "standalone" : server.role().name().toLowerCase(Locale.ROOT));
+        node.put("voter", ensemble.isVoter(server));
+        node.put("serving", server.isServing());
+        node.put("epoch", server.epoch());
+        node.put("zxid", server.zxid().toString());
+        long lag = leader == null || server.isStandalone() ? 0 : SafeToStop.lag(leader, server);
+        node.put("lag", lag == Long.MAX_VALUE ? null : lag);
+        node.put("clients", server.clients());
+        ServerReport.FsyncLatency force = server.force();
+        node.put("forceMedianMicros", force == null ? null : force.medianMicros());
+        node.put("forceMaxMicros", force == null ? null : force.maxMicros());
+        ServerReport.Keeper keeper = server.keeper();
+        if (keeper != null) {
+            keeper.flags().forEach(node.putArray("keeperFlags")::add);
+            node.put("keeperReason", keeper.reason());
+        }
+        PeerAnswer standing = server.standing();
+        if (standing != null) {
+            node.put("phase", standing.phase());
+            node.put("acceptedEpoch", standing.acceptedEpoch());
+            node.put("round", standing.round());
+            node.put("lastCommitted", standing.lastCommitted().toString());
+            node.put("sessions", standing.sessions());
+            node.put("outstanding", standing.outstanding());
+            node.put("startedMicros", standing.startedMicros());
+            node.put("clockAheadMicros", server.aheadMicros());
+            node.put("clockErrorMicros", server.errorMicros());
+        }
+    }
+
+    private static void forecast(ObjectNode node, FailoverForecast forecast) {
+        ServerReport successor = forecast.successor();
+        node.put("leader", successor == null ? null : successor.sid());
+        node.put("canLead", successor != null);
+        ServerReport preferred = forecast.preferred();
+        node.put("thenLeader", preferred == null ? null : preferred.sid());
+        List<Long> past = forecast.pastMicros();
+        node.put("medianMicros", past.isEmpty() ? null : past.get(past.size() / 2));
+        node.put("worstMicros", past.isEmpty() ? null : past.get(past.size() - 1));
+        node.put("elections", past.size());
+        node.put("silenceMillis", forecast.silenceMillis());
+    }
+}

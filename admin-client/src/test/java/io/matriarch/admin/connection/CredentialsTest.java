@@ -1,0 +1,51 @@
+package io.matriarch.admin.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code --auth} takes secrets from files and the environment, and from nowhere else. */
+class CredentialsTest {
+    private static final Map<String, String> ENVIRONMENT = Map.of("ZK_AUTH", "ann:se:cret", "NOTHING", "");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void secret_isWhatTheVariableOrTheFileHolds() throws IOException {
+        assertThat(Credentials.parse("digest:ZK_AUTH", ENVIRONMENT).secret().asUtf8())
+                .isEqualTo("ann:se:cret");
+        Path file = directory.resolve("secret");
+        for (String end : new String[] {"", "\n", "\r\n"}) {
+            Files.writeString(file, "\uFEFFann:sécret " + end, StandardCharsets.UTF_8);
+            assertThat(Credentials.parse("digest:" + file, ENVIRONMENT).secret().asUtf8())
+                    .isEqualTo("ann:sécret ");
+        }
+        assertThat(Credentials.parse("digest:" + file, ENVIRONMENT)).hasToString("digest:***");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "digest:ann:hidden, do not put a password on the command line",
+        "digest:/no/file,   no environment variable or file named /no/file",
+        "digest:NOTHING,    must contain USER:PASSWORD",
+        "digest:/,          it is a directory",
+        "digest,            expected SCHEME:FILE or SCHEME:VARIABLE",
+        "sasl:ZK_AUTH,      --client-configuration",
+    })
+    void whatIsNoSource_isRefusedWithoutTheSecret(String text, String reason) {
+        assertThatThrownBy(() -> Credentials.parse(text, ENVIRONMENT))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("hidden");
+    }
+}

@@ -1,0 +1,58 @@
+package io.matriarch.backup.agent;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.admin.discovery.LeaseWaitProbe;
+import io.matriarch.admin.observer.QuorumConnector;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the servers to back up. */
+public final class BackupSource {
+    private final @Nullable Path config;
+    private final List<Address> named;
+    private final Network network;
+    private final BackupListener listener;
+
+    /** The servers and the credentials for their quorum ports. */
+    record Target(EnsembleMembers members, QuorumConnector connector) {}
+
+    /**
+     * Takes the members from the file {@code config}, or from the {@code named} servers if that is null.
+     *
+     * @throws BackupException if the file is unusable, because a retry would not help
+     */
+    public BackupSource(@Nullable Path config, Network network, List<Address> named, BackupListener listener) {
+        this.config = config;
+        this.named = named;
+        this.network = network;
+        this.listener = listener;
+        try {
+            if (config != null) {
+                find();
+            }
+        } catch (CannotVerifyException e) {
+            throw new BackupException(BackupException.Reason.INVALID_CONFIG, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Is called again after failures, because members and certificates change. */
+    Target find() throws CannotVerifyException {
+        return new Target(
+                config != null ? EnsembleMembers.read(config) : members(), QuorumConnector.of(config, network));
+    }
+
+    /** Reads the members with a session, which blocks during the wait after a restore. */
+    private EnsembleMembers members() throws CannotVerifyException {
+        Future<?> notice = new LeaseWaitProbe(network, named).reportIfSlow(listener::warning);
+        try {
+            return EnsembleMembers.query(named, network);
+        } finally {
+            notice.cancel(false);
+        }
+    }
+}

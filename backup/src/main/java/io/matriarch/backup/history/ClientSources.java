@@ -1,0 +1,15 @@
+package io.matriarch.backup.history;
+
+import io.matriarch.admin.connection.ClientAccess;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other servers, which know the clients behind their sessions.
+ *
+ * @param records their data directories or admin URLs; empty to query the running servers
+ * @param servers the connect string; null to take it from the source of the history
+ * @param accessArguments the command-line options for {@code access}, which suggested commands repeat
+ */
+public record ClientSources(
+        List<String> records, @Nullable String servers, ClientAccess access, List<String> accessArguments) {}

@@ -1,0 +1,173 @@
+package io.matriarch.backup.history;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.archive.ArchiveException;
+import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.archive.SourceConfig;
+import io.matriarch.backup.history.HistorySettings.Layout;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.StoredHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the changes to a subtree, with a summary of the deletions and overwrites and the commands that undo them. */
+public final class HistoryListing {
+    private static final String OTHER_RECORDS =
+            " If it connected to another Matriarch server, add that server with --clients-from.";
+
+    private final HistorySettings settings;
+    private final ClientSources sources;
+    private final HistoryOutput output;
+    private final SessionClients clients = new SessionClients();
+    private final SessionRecordLoader records;
+
+    public HistoryListing(HistorySettings settings, ClientSources sources, HistoryOutput output) {
+        this.settings = settings;
+        this.sources = sources;
+        this.output = output;
+        this.records = new SessionRecordLoader(sources, clients, output.notes());
+    }
+
+    /**
+     * Reads the source and reports its history.
+     *
+     * @throws InvalidQueryException if the period or a source of clients is invalid
+     */
+    public void run() throws IOException {
+        period(settings.since(), settings.until());
+        Archive archive = Archive.open(settings.source(), settings.logDir());
+        HistoryScan.Query query = new HistoryScan.Query(
+                settings.path(),
+                settings.isRecursive(),
+                period(resolved("--since", settings.since(), archive), resolved("--until", settings.until(), archive)));
+        records.readRecords(settings.source());
+        archive.unusableSnapshots().forEach(problem -> output.note("some history may be missing: " + problem));
+        if (archive.ranges().get(0).first().isOfRestored()) {
+            output.note(
+                    "the history starts with a restore of the whole database. For earlier changes, use --from with an older backup,"
+                            + " or with a directory version-2/former.N of a server.");
+        }
+        HistoryScan scan = print(archive, query);
+        if (scan.changes() == 0) {
+            output.note(
+                    scan.hasExisted()
+                            ? settings.path() + " did not change in this period."
+                            : settings.path()
+                                    + " does not exist in this period. Check the path, and include the client's chroot.");
+        }
+    }
+
+    /** Reads the history twice, because the summary comes first and decides whether other servers must be queried. */
+    private HistoryScan print(Archive archive, HistoryScan.Query query) throws IOException {
+        boolean isSummary = settings.layout() == Layout.SUMMARY_ONLY;
+        HistoryScan first = new HistoryScan(query, clients, isSummary ? output : output.withoutPrinter());
+        first.skip(isSummary ? Long.MAX_VALUE : 0);
+        ArchiveException damage = null;
+        try {
+            first.run(archive);
+        } catch (ArchiveException e) {
+            damage = e; // The incidents before the damage can still be undone.
+        }
+        String servers = servers(archive, first);
+        boolean isAnyUnknown = first.unknownClients() > 0
+                || first.incidents().shown().stream().anyMatch(incident -> clients.of(incident.first()) == null);
+        if (isAnyUnknown && servers != null && sources.records().isEmpty()) {
+            records.queryServers(servers);
+        }
+        if (settings.layout() != Layout.SUMMARY_LAST) {
+            summarize(first.incidents(), servers);
+        }
+        if (isSummary && damage != null) {
+            throw damage;
+        } else if (isSummary) {
+            return first;
+        }
+        HistoryScan second = new HistoryScan(query, clients, output);
+        if (first.changes() > settings.maxChanges()) {
+            second.skip(first.changes() - settings.maxChanges());
+            output.note("showing the latest " + settings.maxChanges() + " of " + first.changes()
+                    + " changes; --all lists all.");
+        }
+        try {
+            second.run(archive);
+        } finally {
+            if (settings.layout() == Layout.SUMMARY_LAST) {
+                summarize(first.incidents(), servers);
+            }
+        }
+        if (second.unknownClients() > 0 && sources.records().isEmpty()) {
+            output.note("the client is unknown for " + second.unknownClients() + " of " + second.changes() + " changes."
+                    + OTHER_RECORDS);
+        }
+        return second;
+    }
+
+    /** A zoo.cfg is preferred to the stored configuration, which a copy may have from other servers. */
+    private @Nullable String servers(Archive archive, HistoryScan scan) throws IOException {
+        if (sources.servers() != null) {
+            return sources.servers();
+        } else if (!SourceConfig.isConfig(settings.source())) {
+            // A server without a myid, or one that has run standalone, is not one of the members that its data lists.
+            Path dataDir = SessionRecordLoader.dataDir(settings.source());
+            boolean isOfMember = archive.isBackup()
+                    || (Files.exists(dataDir.resolve("myid"))
+                            && !StoredHistory.hasRunStandalone(new RealFileSystem(), dataDir.toString()));
+            return isOfMember ? RestoreSuggestion.serversIn(scan.configuration()) : null;
+        }
+        List<Address> configured = SourceConfig.clientAddresses(settings.source());
+        return configured.isEmpty()
+                ? null
+                : configured.stream().map(Address::toString).collect(Collectors.joining(","));
+    }
+
+    private @Nullable Moment resolved(String option, @Nullable Moment given, Archive archive) throws IOException {
+        Moment moment = given == null ? null : archive.interpret(given);
+        if (moment instanceof Moment.AtTime at) {
+            output.note(option + " is " + Moment.format(at.millis(), at.time().getZone()) + ".");
+        } else if (moment instanceof Moment.AtZxid at && given instanceof Moment.Decimal) {
+            output.note(option + " is zxid " + at.zxid() + ".");
+        }
+        return moment;
+    }
+
+    private static Period period(@Nullable Moment start, @Nullable Moment end) {
+        Period period = new Period(start, end);
+        if (start instanceof Moment.Latest) {
+            throw new InvalidQueryException(
+                    "Invalid value 'latest' for --since: expected a time or a zxid, such as '10m ago'.");
+        } else if (period.isReversed()) {
+            throw new InvalidQueryException("--since is later than --until: swap them.");
+        }
+        return period;
+    }
+
+    private void summarize(Incidents incidents, @Nullable String servers) {
+        // The path of an incident includes any chroot.
+        RestoreSuggestion restore = new RestoreSuggestion(
+                settings.source(),
+                settings.logDir(),
+                servers == null ? null : servers.replaceFirst("/.*", ""),
+                sources.accessArguments());
+        List<Incident> shown = settings.listsRoutine() ? incidents.all() : incidents.shown();
+        shown.forEach(incident ->
+                output.printer().incident(incident, clients.of(incident.first()), restore.command(incident)));
+        if (!shown.isEmpty() && servers == null) {
+            output.note("replace " + RestoreSuggestion.PLACEHOLDER
+                    + " with the connect string, or pass it with --servers.");
+        }
+        if (!incidents.describeOmitted(shown).isEmpty()) {
+            output.note(incidents.describeOmitted(shown));
+        }
+        boolean isSummary = settings.layout() == Layout.SUMMARY_ONLY;
+        if (isSummary && shown.isEmpty()) {
+            output.note("nothing was deleted or overwritten in this period.");
+        } else if (isSummary && shown.stream().anyMatch(incident -> clients.of(incident.first()) == null)) {
+            output.note("a client is unknown." + OTHER_RECORDS);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.matriarch.backup.history;
+
+import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.txn.TxnHeader;
+
+/**
+ * A series of deletes or overwrites by one session, such as a {@code deleteall}.
+ *
+ * @param path the smallest subtree that contains the znodes
+ * @param first the first transaction
+ * @param last the zxid of the last transaction
+ * @param znodes the number of znodes, without ephemeral ones
+ */
+public record Incident(Kind kind, String path, TxnHeader first, Zxid last, long znodes, Loss loss) {
+    public enum Kind {
+        DELETION,
+        OVERWRITE
+    }
+
+    /** The extent of a loss, in ascending order. */
+    enum Loss {
+        /** Probably nothing: it looks like an application's ordinary work, such as consuming a queue or updating a counter. */
+        ROUTINE,
+        /** Besides that, only znodes without data. */
+        NAMES,
+        DATA
+    }
+
+    public boolean isRoutine() {
+        return loss == Loss.ROUTINE;
+    }
+
+    boolean overlaps(Incident other) {
+        return ZnodeChange.isWithin(path, other.path) || ZnodeChange.isWithin(other.path, path);
+    }
+
+    static String commonAncestor(String one, String other) {
+        String ancestor = one;
+        while (!ZnodeChange.isWithin(other, ancestor)) {
+            ancestor = ZnodePaths.parent(ancestor);
+        }
+        return ancestor;
+    }
+}

@@ -1,0 +1,64 @@
+package io.matriarch.backup.history;
+
+import io.matriarch.admin.report.ShellWords;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.election.HostPort;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the {@code matriarch restore} command that undoes an incident, quoted for a POSIX shell.
+ *
+ * @param servers the connect string; null if it is unknown
+ * @param accessArguments the options for TLS and credentials
+ */
+record RestoreSuggestion(
+        Path source, @Nullable Path logDir, @Nullable String servers, List<String> accessArguments) {
+    /** Takes the place of an unknown connect string. */
+    static final String PLACEHOLDER = "HOST:PORT";
+
+    String command(Incident incident) {
+        List<String> words = new ArrayList<>(List.of(
+                "matriarch", "restore", "--from", source.toAbsolutePath().toString()));
+        if (logDir != null) {
+            words.addAll(List.of("--log-dir", logDir.toAbsolutePath().toString()));
+        }
+        words.addAll(List.of("--before", incident.first().zxid().toString(), "--path", incident.path()));
+        words.addAll(List.of("--servers", servers == null ? PLACEHOLDER : servers));
+        words.addAll(accessArguments);
+        words.addAll(
+                incident.kind() == Incident.Kind.DELETION
+                        ? List.of("--deleted-until")
+                        : List.of("--overwrite", "--written-until"));
+        words.add(incident.last().toString());
+        return ShellWords.line(words);
+    }
+
+    /** Returns the client addresses in the text of {@code /zookeeper/config}; null if it has none. */
+    static @Nullable String serversIn(String configuration) {
+        List<String> addresses = new ArrayList<>();
+        try {
+            for (Member member : configuration.isBlank()
+                    ? List.<Member>of()
+                    : Configuration.parse(configuration).members().values()) {
+                HostPort client = member.client();
+                if (client != null) {
+                    String host = client.host().matches("[0.:]+")
+                            ? member.addresses().get(0).host()
+                            : client.host();
+                    // A server may list itself with a wildcard, which would name the operator's machine.
+                    if (!host.matches("[0.:]+")) {
+                        addresses.add(new HostPort(host, client.port()).toString());
+                    }
+                }
+            }
+        } catch (MalformedException e) {
+            return null;
+        }
+        return addresses.isEmpty() ? null : String.join(",", addresses);
+    }
+}

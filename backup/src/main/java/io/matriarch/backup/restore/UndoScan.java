@@ -1,0 +1,141 @@
+package io.matriarch.backup.restore;
+
+import io.matriarch.backup.archive.Archive;
+import io.matriarch.backup.subtree.SourceZnode.Role;
+import io.matriarch.backup.subtree.SparseTree;
+import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.server.history.ZnodeChange.Operation;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.txn.Txn;
+import io.matriarch.wire.txn.TxnHeader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what one session deleted or overwrote in a subtree, each znode as it was at that moment. Other clients keep working during a
+ * deletion, so no single state of the tree has these znodes. What they deleted meanwhile, such as consumed queue items, stays deleted.
+ */
+final class UndoScan implements Archive.Visitor {
+    private final String root;
+    private final Zxid last;
+    private final boolean isOfDeletes;
+    private final SparseTree found = new SparseTree();
+
+    /** The ACLs from before the session changed them. The shell's deleteall removes the CREATE permission from a busy queue. */
+    private final Map<String, List<ACL>> originalAcls = new HashMap<>();
+
+    /** The items of a queue that was created again, whose names earlier items have. */
+    private final List<Map.Entry<String, SparseTree.Content>> secondItems = new ArrayList<>();
+
+    private @Nullable Long session;
+    private Zxid reached = Zxid.NONE;
+    private boolean hasFound;
+
+    private UndoScan(String root, Zxid last, boolean isOfDeletes) {
+        this.root = root;
+        this.last = last;
+        this.isOfDeletes = isOfDeletes;
+    }
+
+    /** Reads the transactions after {@code point} up to {@code last}. The session is that of the first one. */
+    static SparseTree read(Archive archive, Zxid point, Zxid last, String root, boolean isOfDeletes)
+            throws IOException {
+        UndoScan scan = new UndoScan(root, last, isOfDeletes);
+        archive.scan(point, scan);
+        if (!scan.reached.equals(last)) {
+            throw new RestoreException(archive + " has no transaction " + last + " after " + point
+                    + ". Use a newer backup, or the source that 'matriarch history' has read.");
+        } else if (!scan.hasFound) {
+            throw new RestoreException("The session of the transaction after " + point
+                    + (isOfDeletes ? " deleted" : " overwrote") + " nothing in " + root + " until " + last
+                    + ". Use the command that 'matriarch history' prints.");
+        }
+        scan.secondItems.forEach(item -> scan.append(item.getKey(), item.getValue()));
+        return scan.found;
+    }
+
+    private void append(String path, SparseTree.Content item) {
+        SparseTree.Node parent = found.at(ZnodePaths.parent(path));
+        long number = parent.nextSequence();
+        found.at(ZnodePaths.prefixOf(path) + String.format(Locale.ROOT, "%010d", number))
+                .set(Role.RESTORED, item);
+        parent.raiseSequence(number + 1);
+    }
+
+    @Override
+    public boolean visit(Txn txn, DataTree before) {
+        TxnHeader header = txn.header();
+        if (header.zxid().isAfter(last)) {
+            return false;
+        }
+        reached = header.zxid();
+        session = session == null ? Long.valueOf(header.clientId()) : session;
+        boolean isOwn = session == header.clientId();
+        ZnodeChange.forEach(txn, change -> {
+            Znode znode = before.find(change.path());
+            boolean isRestorable =
+                    znode != null && znode.ephemeralOwner() == 0 && !ZnodePaths.isReserved(change.path());
+            if (znode != null && isRestorable && isOwn && ZnodeChange.isWithin(change.path(), root)) {
+                take(change, znode, before);
+            } else if (!isOfDeletes
+                    && !isOwn
+                    && found.find(change.path()) != null
+                    && found.at(change.path()).role() == Role.RESTORED
+                    && znode != null) {
+                // Another client has written the znode since, and that write stays.
+                found.at(change.path()).set(Role.ANCESTOR, TreeZnode.of(znode).content());
+            }
+        });
+        return true;
+    }
+
+    private void take(ZnodeChange change, Znode znode, DataTree before) {
+        String path = change.path();
+        TreeZnode state = TreeZnode.of(znode);
+        Operation operation = change.operation();
+        if (isOfDeletes && operation == Operation.SET_ACL) {
+            originalAcls.putIfAbsent(path, state.acl());
+        }
+        if (operation == Operation.CREATE || isOfDeletes != (operation == Operation.DELETE)) {
+            return;
+        }
+        SparseTree.Node node = found.at(path);
+        // Clients can create a znode again, so that the session deletes it twice. The first one had the real state.
+        if (node.role() != Role.RESTORED || (isOfDeletes && node.dataBytes() == 0 && state.dataBytes() > 0)) {
+            SparseTree.Content content = state.content();
+            node.set(
+                    Role.RESTORED,
+                    new SparseTree.Content(
+                            content.data(),
+                            content.dataBytes(),
+                            originalAcls.getOrDefault(path, content.acl()),
+                            content.mode(),
+                            content.ttlMillis(),
+                            content.czxid()));
+        } else if (isOfDeletes && ZnodePaths.sequenceOf(path) >= 0 && znode.createdChildren() == 0) {
+            secondItems.add(Map.entry(path, state.content()));
+        }
+        node.raiseSequence(state.nextSequence());
+        hasFound = true;
+        found.at(ZnodePaths.parent(path))
+                .raiseSequence(Objects.requireNonNull(before.find(ZnodePaths.parent(path)))
+                        .createdChildren());
+        for (String above = ZnodePaths.parent(path);
+                found.at(above).role() == Role.REQUIRED;
+                above = ZnodePaths.parent(above)) {
+            TreeZnode ancestor = TreeZnode.of(Objects.requireNonNull(before.find(above)));
+            found.at(above).set(Role.ANCESTOR, ancestor.content());
+            found.at(above).raiseSequence(ancestor.nextSequence());
+        }
+    }
+}

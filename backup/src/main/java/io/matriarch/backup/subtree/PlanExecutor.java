@@ -1,0 +1,433 @@
+package io.matriarch.backup.subtree;
+
+import io.matriarch.admin.report.LimitHints;
+import io.matriarch.admin.report.Progress;
+import io.matriarch.backup.subtree.Change.Kind;
+import io.matriarch.backup.subtree.SubtreePlan.Counter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the writes of a plan. Every write but an append is conditional, so it is safe to repeat after a lost reply, and it fails if another
+ * client has changed the znode since the plan was made. A write that fails is reported, and the others continue.
+ */
+public final class PlanExecutor {
+    private static final int MAX_BATCH = 500;
+    private static final int MAX_BATCH_BYTES = 128 << 10;
+    private static final String CONCURRENT = "another client changed it meanwhile, and that change was kept";
+
+    private final LiveTree live;
+    private final SubtreePlan plan;
+    private final InterimAcls acls;
+    private final Progress progress;
+    private final WriterMark mark;
+    private final int limitBytes;
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> counterProblems = new ArrayList<>();
+
+    /** The znodes that the plan should have created but did not. */
+    private final Set<String> missing = new HashSet<>();
+
+    /** The znodes that must not get their final ACL: another client created them, or a later run must finish them. */
+    private final Set<String> unfinished = new HashSet<>();
+
+    private int sent;
+
+    public PlanExecutor(LiveTree live, SubtreePlan plan, InterimAcls acls, Progress progress) {
+        this.live = live;
+        this.plan = plan;
+        this.acls = acls;
+        this.progress = progress;
+        this.mark = new WriterMark(live);
+        this.limitBytes = Math.min(MAX_BATCH_BYTES, live.session().maxRequestBytes() / 2);
+    }
+
+    /** Returns the writes that failed. The plan gains the appends and ACLs that turn out to be necessary. */
+    public List<Problem> run() throws IOException, InterruptedException {
+        if (plan.writes() == 0) {
+            return problems;
+        }
+        TightQuotas quotas = new TightQuotas(live, plan);
+        List<Change> deletes = new ArrayList<>(plan.deletes);
+        Collections.reverse(deletes);
+        // These can make room under a quota. Otherwise they come later, because the servers remove a container that is
+        // emptied.
+        if (!quotas.isEmpty()) {
+            inBatches(deletes, quotas);
+            inBatches(plan.dataChanges, quotas);
+        }
+        createInRounds(quotas);
+        counterProblems.addAll(new CounterAdvancer(live, limitBytes, progress).advance(plan.counters));
+        for (Change append : plan.appends) {
+            sendAlone(append, false);
+        }
+        if (quotas.isEmpty()) {
+            inBatches(plan.dataChanges, quotas);
+            inBatches(deletes, quotas);
+        }
+        setFinalAcls();
+        return problems;
+    }
+
+    /** Returns the sequence counters that {@link #run} could not advance. */
+    public List<Problem> counterProblems() {
+        return counterProblems;
+    }
+
+    /** Each round advances the counters of the znodes that exist, and then creates the znodes that wait for no counter. */
+    private void createInRounds(TightQuotas quotas) throws IOException, InterruptedException {
+        Map<String, Counter> waiting = new LinkedHashMap<>();
+        plan.counters.forEach(
+                counter -> waiting.put(counter.path(), new Counter(counter.path(), 0, counter.early(), 0)));
+        List<Change> pending = plan.creates;
+        while (!pending.isEmpty()) {
+            Set<String> uncreated = pending.stream()
+                    .map(Change::path)
+                    .filter(waiting::containsKey)
+                    .collect(Collectors.toSet());
+            // A counter that fails here is tried again and reported at the end.
+            new CounterAdvancer(live, limitBytes, progress)
+                    .advance(waiting.values().stream()
+                            .filter(counter -> !uncreated.contains(counter.path()))
+                            .toList());
+            waiting.keySet().retainAll(uncreated);
+            Set<String> deferred = new HashSet<>(uncreated);
+            List<Change> ready = new ArrayList<>();
+            List<Change> later = new ArrayList<>();
+            for (Change create : pending) {
+                boolean isDeferred = deferred.contains(ZnodePaths.parent(create.path()));
+                (isDeferred ? later : ready).add(create);
+                if (isDeferred) {
+                    deferred.add(create.path());
+                }
+            }
+            inBatches(ready, quotas);
+            pending = later;
+        }
+    }
+
+    /** ACLs come last, because they may lock the caller out. */
+    private void setFinalAcls() throws IOException, InterruptedException {
+        List<Change> changes = new ArrayList<>(plan.aclChanges);
+        for (Change change : plan.finalAcls) {
+            if (unfinished.contains(change.path()) && !missing.contains(change.path())) {
+                problems.add(new Problem(
+                        change.path(),
+                        Code.BADVERSION,
+                        "its final ACL was not set, so that another run can finish it"));
+            } else if (!missing.contains(change.path())) {
+                changes.add(change);
+            }
+        }
+        for (int from = 0; from < changes.size(); from += LiveTree.WINDOW) {
+            setAcls(unreplaced(changes.subList(from, Math.min(changes.size(), from + LiveTree.WINDOW))));
+        }
+    }
+
+    private void inBatches(List<Change> changes, TightQuotas quotas) throws IOException, InterruptedException {
+        for (int from = 0, to = 0; from < changes.size(); from = to) {
+            long bytes = changes.get(to++).multiBytes();
+            while (to < changes.size()
+                    && to - from < MAX_BATCH
+                    && bytes + changes.get(to).multiBytes() <= limitBytes
+                    && (changes.get(to).kind() == Kind.DELETE
+                            || !quotas.covers(changes.get(to).path()))) {
+                bytes += changes.get(to++).multiBytes();
+            }
+            send(unreplaced(
+                    changes.subList(from, to).stream().filter(this::hasParent).toList()));
+            advance(to - from);
+        }
+    }
+
+    private void advance(int count) {
+        sent += count;
+        progress.show(() -> "Sent " + sent + " of " + plan.writes() + " writes");
+    }
+
+    private boolean hasParent(Change change) {
+        boolean isOrphan = change.kind() == Kind.CREATE && missing.contains(ZnodePaths.parent(change.path()));
+        if (isOrphan) {
+            missing.add(change.path());
+        }
+        return !isOrphan;
+    }
+
+    /** Drops the changes whose znode was deleted and created again. A version alone does not reveal that. */
+    private List<Change> unreplaced(List<Change> changes) throws IOException, InterruptedException {
+        Map<String, Stat> stats = live.stats(changes.stream()
+                .filter(change -> change.czxid() != 0)
+                .map(Change::path)
+                .toList());
+        List<Change> valid = new ArrayList<>();
+        for (Change change : changes) {
+            Stat stat = stats.get(change.path());
+            if (stat != null && stat.getCzxid() != change.czxid()) {
+                fail(change, Code.BADVERSION, CONCURRENT);
+            } else if (stat == null && change.isReplacement()) {
+                valid.add(new Change(Kind.CREATE, change.path(), change.saved(), change.interimAcl(), 0, 0));
+            } else {
+                valid.add(change);
+            }
+        }
+        return valid;
+    }
+
+    private void send(List<Change> batch) throws IOException, InterruptedException {
+        boolean isReplyLost = false;
+        if (batch.size() > 1) {
+            List<Op> ops = new ArrayList<>();
+            for (Change change : batch) {
+                mark.before(change);
+                ops.addAll(change.ops());
+            }
+            try {
+                List<OpResult> results = live.session().client().multi(ops);
+                for (int i = 0; i < batch.size(); i++) {
+                    // A batch has one kind of change.
+                    if (results.get(i) instanceof OpResult.SetDataResult result) {
+                        checkWritten(batch.get(i), result.getStat());
+                    }
+                }
+                return;
+            } catch (KeeperException e) {
+                isReplyLost = LiveTree.isLost(e.code());
+            }
+        }
+        if (isReplyLost) {
+            live.session().synced();
+        }
+        // Single requests isolate the write that fails, and fit under a smaller jute.maxbuffer.
+        for (Change change : batch) {
+            if (hasParent(change)) {
+                sendAlone(change, isReplyLost);
+            }
+        }
+    }
+
+    /** Compat: a multi cannot set ACLs, so the requests are pipelined. */
+    private void setAcls(List<Change> changes) throws IOException, InterruptedException {
+        List<CompletableFuture<Code>> replies = new ArrayList<>();
+        for (Change change : changes) {
+            CompletableFuture<Code> reply = new CompletableFuture<>();
+            replies.add(reply);
+            live.session()
+                    .client()
+                    .setACL(
+                            change.path(),
+                            change.acl(),
+                            change.version(),
+                            (code, path, context, stat) -> reply.complete(Code.get(code)),
+                            null);
+        }
+        for (int i = 0; i < changes.size(); i++) {
+            Code code = replies.get(i).join();
+            if (LiveTree.isLost(code)) {
+                live.session().synced();
+                sendAlone(changes.get(i), true);
+            } else if (code != Code.OK) {
+                settle(changes.get(i), code, false);
+            }
+        }
+        advance(changes.size());
+    }
+
+    private void sendAlone(Change change, boolean mayBeDone) throws IOException, InterruptedException {
+        boolean hasData = change.kind() == Kind.CREATE && change.dataBytes() > 0;
+        for (int attempt = 1; attempt <= LiveTree.MAX_ATTEMPTS; attempt++) {
+            ZooKeeper client =
+                    attempt == 1 ? live.session().client() : live.session().synced();
+            mark.before(change);
+            try {
+                // A server closes the connection if a request is too large.
+                boolean isTooLarge =
+                        attempt > 2 || change.createBytes() > live.session().maxRequestBytes();
+                List<ACL> marked = !hasData || !isTooLarge
+                        ? null
+                        : change.interimAcl() != null ? change.interimAcl() : acls.interim(change.acl());
+                if (marked != null) {
+                    createInSteps(client, change, marked, mayBeDone || attempt > 1);
+                } else {
+                    write(client, change);
+                }
+                return;
+            } catch (KeeperException e) {
+                if (!LiveTree.isLost(e.code())) {
+                    settle(change, e.code(), mayBeDone || attempt > 1);
+                    return;
+                }
+            }
+        }
+        live.session().synced();
+        fail(
+                change,
+                Code.CONNECTIONLOSS,
+                "the server closed the connection on each attempt; check that its jute.maxbuffer allows "
+                        + change.dataBytes() + " bytes of data"
+                        + (hasData && acls.interim(change.acl()) == null ? ", and add --auth digest:FILE" : ""));
+    }
+
+    /** A setData request is smaller than a create, so a znode can hold more data than it can be created with. */
+    private void createInSteps(ZooKeeper client, Change change, List<ACL> marked, boolean mayBeDone)
+            throws KeeperException, IOException, InterruptedException {
+        LiveZnode now = mayBeDone ? live.read(change.path(), false) : null;
+        if (now == null
+                || !now.isBlank()
+                || !InterimAcls.isInterim(now.acl(), change.znode().acl())) {
+            create(client, change, null, marked);
+        }
+        if (change.interimAcl() == null) {
+            plan.finalAcls.add(new Change(Kind.SET_ACL, change.path(), change.saved(), null, 0, 0));
+        }
+        sendAlone(new Change(Kind.SET_DATA, change.path(), change.saved(), null, 0, 0), false);
+    }
+
+    private void write(ZooKeeper client, Change change) throws KeeperException, IOException, InterruptedException {
+        String path = change.path();
+        switch (change.kind()) {
+            case CREATE -> create(client, change, change.znode().data(), change.acl());
+            case APPEND -> {
+                SourceZnode item = change.znode();
+                if (item.mode().isTTL()) {
+                    client.create(
+                            ZnodePaths.prefixOf(path),
+                            item.data(),
+                            item.acl(),
+                            CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
+                            null,
+                            item.ttlMillis());
+                } else {
+                    client.create(ZnodePaths.prefixOf(path), item.data(), item.acl(), CreateMode.PERSISTENT_SEQUENTIAL);
+                }
+            }
+            case SET_DATA ->
+                checkWritten(change, client.setData(path, change.znode().data(), change.version()));
+            case SET_ACL -> client.setACL(path, change.acl(), change.version());
+            case DELETE -> client.delete(path, change.version());
+        }
+    }
+
+    private static void create(ZooKeeper client, Change change, byte @Nullable [] data, List<ACL> acl)
+            throws KeeperException, InterruptedException {
+        CreateMode mode = change.znode().mode();
+        if (change.isReplacement()) {
+            client.multi(change.creation(data, acl));
+        } else if (mode.isTTL()) {
+            client.create(change.path(), data, acl, mode, null, change.znode().ttlMillis());
+        } else {
+            client.create(change.path(), data, acl, mode);
+        }
+    }
+
+    private void checkWritten(Change change, Stat stat) {
+        if (change.czxid() != 0 && stat.getCzxid() != change.czxid()) {
+            problems.add(new Problem(
+                    change.path(),
+                    Code.BADVERSION,
+                    "another client created it again just before the write, and that data was overwritten"));
+        }
+    }
+
+    /** Decides whether a rejected write is a problem, or has already been done. */
+    private void settle(Change change, Code code, boolean mayBeDone) throws IOException, InterruptedException {
+        boolean isConflict = code == Code.NODEEXISTS || code == Code.BADVERSION;
+        if ((isConflict || mayBeDone) && isDone(change, mayBeDone)) {
+            return;
+        } else if (code == Code.NONODE && change.kind() == Kind.DELETE) {
+            return;
+        } else if (code == Code.NOTEMPTY
+                && change.isReplacement()
+                && change.dataBytes() == 0
+                && change.znode().acl().equals(Ids.OPEN_ACL_UNSAFE)) {
+            // A client uses the container again. It has no content that the servers could delete.
+            return;
+        } else if (code == Code.NODEEXISTS
+                && plan.queues.contains(ZnodePaths.parent(change.path()))
+                && change.kind() == Kind.CREATE
+                && DisplacedItems.isItem(change.znode())
+                && change.interimAcl() == null) {
+            plan.appends.add(Change.append(change.path(), change.znode()));
+            return;
+        } else if (code == Code.NODEEXISTS) {
+            // The children can still be created.
+            unfinished.add(change.path());
+            problems.add(new Problem(change.path(), code, CONCURRENT));
+            return;
+        }
+        boolean isAboutParent = change.kind() != Kind.SET_DATA && change.kind() != Kind.SET_ACL;
+        fail(
+                change,
+                code,
+                switch (code) {
+                    case NOAUTH ->
+                        "no permission; use --auth with an identity in the ACL"
+                                + (isAboutParent ? " of its parent" : "") + ", or the superuser";
+                    case UNIMPLEMENTED ->
+                        "the servers do not support " + change.znode().mode()
+                                + " znodes; TTL znodes need extendedTypesEnabled=true";
+                    default -> explained(code);
+                });
+    }
+
+    static String explained(Code code) {
+        return switch (code) {
+            case BADVERSION, NOTEMPTY, NOCHILDRENFOREPHEMERALS -> CONCURRENT;
+            case NONODE -> "it or its parent was deleted meanwhile";
+            case BADARGUMENTS -> "the server responded with " + code + "; " + LimitHints.FULL_TREE;
+            case QUOTAEXCEEDED -> "a hard quota is exceeded; raise it with the shell's setquota";
+            case INVALIDACL ->
+                "the servers reject its ACL; check their authentication providers, and add --auth digest:FILE";
+            default -> "the server responded with " + code;
+        };
+    }
+
+    private boolean isDone(Change change, boolean mayBeDone) throws IOException, InterruptedException {
+        LiveZnode now = live.read(change.path(), false);
+        if (now == null) {
+            return change.kind() == Kind.DELETE;
+        } else if (now.stat() == null) {
+            // The znode was missing or readable when the plan was made, so the lost write has locked the caller out.
+            return mayBeDone
+                    && (change.kind() == Kind.SET_ACL || (change.kind() == Kind.CREATE && change.interimAcl() == null));
+        }
+        return switch (change.kind()) {
+            case CREATE ->
+                now.hasDataOf(change.znode())
+                        && (change.interimAcl() == null
+                                ? MaskedAcls.isSame(now.acl(), change.acl())
+                                : InterimAcls.isInterim(
+                                        now.acl(), change.znode().acl()));
+            case SET_DATA -> now.hasDataOf(change.znode());
+            case SET_ACL -> MaskedAcls.isSame(now.acl(), change.acl());
+            case APPEND, DELETE -> false;
+        };
+    }
+
+    private void fail(Change change, Code code, String reason) {
+        boolean isMissing = change.kind() == Kind.CREATE && !change.isReplacement();
+        if (isMissing) {
+            missing.add(change.path());
+        }
+        unfinished.add(isMissing || change.kind() == Kind.APPEND ? ZnodePaths.parent(change.path()) : change.path());
+        boolean hasChildren = isMissing && !change.znode().children().isEmpty();
+        problems.add(new Problem(change.path() + (hasChildren ? " and its descendants" : ""), code, reason));
+    }
+}

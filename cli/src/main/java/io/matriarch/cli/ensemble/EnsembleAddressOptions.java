@@ -1,0 +1,47 @@
+package io.matriarch.cli.ensemble;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.cli.contact.ServersOption;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The command-line options that identify the servers of an ensemble. */
+public final class EnsembleAddressOptions extends ServersOption {
+    @Option(
+            names = "--config",
+            paramLabel = "ZOO.CFG",
+            description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file.")
+    private @Nullable Path configFile;
+
+    public Network network() {
+        return network(null);
+    }
+
+    /**
+     * Returns the client addresses, each with its server id if known.
+     *
+     * @throws CannotVerifyException if the configuration cannot be read
+     */
+    public Map<Address, @Nullable Long> addresses() throws CannotVerifyException {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        if (configFile != null) {
+            // Members on one host cannot all use the file's clientPort, so such an address identifies none of them.
+            EnsembleMembers.readClients(configFile)
+                    .forEach((sid, address) -> addresses.put(address, addresses.containsKey(address) ? null : sid));
+        }
+        named().forEach(address -> addresses.putIfAbsent(address, null));
+        if (addresses.isEmpty()) {
+            throw wrong(
+                    configFile == null
+                            ? "--servers or --config is missing"
+                            : configFile + " has no client ports: add --servers");
+        }
+        return addresses;
+    }
+}

@@ -1,0 +1,83 @@
+package io.matriarch.cli.ensemble;
+
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.wire.ServerId;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code matriarch ensemble safe-to-stop ID}: lets a script check that the ensemble keeps its quorum before it stops a server. */
+@Command(
+        name = "safe-to-stop",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Check whether a server is safe to stop: the remaining voters must form a quorum and be caught up with"
+                    + " the leader.%n",
+            "Exit code: 0 if safe, 1 if not safe (the reason is printed), 2 if unknown."
+        },
+        optionListHeading = "%nOptions:%n",
+        footerHeading = "%nExample:%n",
+        footer = "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 && systemctl restart"
+                + " zookeeper")
+public final class SafeToStopCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private EnsembleAddressOptions whom;
+
+    @Parameters(paramLabel = "ID", description = "The server id, as in its myid file.")
+    private long sid;
+
+    @Override
+    public Integer call() {
+        EnsembleReport ensemble;
+        try {
+            ensemble = EnsembleReport.of(whom.network(), whom.addresses());
+        } catch (CannotVerifyException e) {
+            return unknown(String.valueOf(e.getMessage()));
+        }
+        if (ensemble.isUnreachable()) {
+            return unknown("no server responded");
+        } else if (ensemble.isStandalone()) {
+            spec.commandLine()
+                    .getOut()
+                    .println("no: it is a standalone server, so its clients have no other server" + " to use");
+            return ExitCode.SOFTWARE;
+        }
+        ServerReport server = ensemble.server(sid);
+        if (server == null) {
+            return unknown(whyNotFound(ensemble));
+        }
+        SafeToStop verdict = SafeToStop.of(ensemble, server);
+        spec.commandLine()
+                .getOut()
+                .println(Wrapping.atTerminal((verdict.isSafe() ? "yes: " : "no: ") + verdict.reason()));
+        return verdict.isSafe() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private String whyNotFound(EnsembleReport ensemble) {
+        Configuration members = ensemble.configuration();
+        String problem = "server " + sid + " is not among the queried servers: ";
+        if (members != null && members.member(new ServerId(sid)) == null) {
+            return problem + "it is not a member of the ensemble";
+        } else if (ensemble.lacksAddresses()) {
+            return problem + "add its client address to --servers, or use --config";
+        }
+        return "server " + sid + " does not respond, or does not report its id: see 'matriarch ensemble status'";
+    }
+
+    private int unknown(String why) {
+        spec.commandLine().getErr().println(Wrapping.atTerminal("unknown: " + why));
+        return ExitCode.USAGE;
+    }
+}

@@ -1,0 +1,97 @@
+package io.matriarch.cli.ensemble;
+
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.status.EnsembleWarnings;
+import io.matriarch.admin.status.FailoverForecast;
+import io.matriarch.admin.status.StatusJson;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code matriarch ensemble status}: queries each server once and summarizes the state of the ensemble. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Show each server's role, epoch, zxid, lag, fsync latency, connections and version. Also show the"
+                    + " expected next leader, the expected failover time and any warnings.%n",
+            "Matriarch servers report everything through the four-letter word 'peer'. ZooKeeper servers are queried"
+                    + " with srvr. They report their fsync latency and id only if 4lw.commands.whitelist includes"
+                    + " mntr and conf.%n",
+            "Exit code: 0 if healthy, 1 if there is a warning, 2 if no server responded."
+        },
+        optionListHeading = "%nOptions:%n",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  matriarch ensemble status --servers zk1:2181,zk2:2181,zk3:2181",
+            "  matriarch ensemble status --config conf/zoo.cfg --json",
+        })
+public final class StatusCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private EnsembleAddressOptions whom;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean isJson;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        Network network = whom.network();
+        EnsembleReport ensemble;
+        try {
+            ensemble = EnsembleReport.of(network, whom.addresses());
+        } catch (CannotVerifyException e) {
+            spec.commandLine().getErr().println(e.getMessage());
+            return ExitCode.USAGE;
+        }
+        FailoverForecast forecast =
+                ensemble.leader() == null ? null : FailoverForecast.ifKnown(ensemble, journals(network, ensemble));
+        List<String> concerns = EnsembleWarnings.of(ensemble, forecast);
+        print(out, ensemble, forecast, concerns);
+        if (ensemble.isUnreachable()) {
+            return ExitCode.USAGE;
+        }
+        return concerns.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private void print(
+            PrintWriter out, EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
+        if (isJson) {
+            out.println(new StatusJson().of(ensemble, forecast, concerns));
+            out.flush();
+        } else {
+            new StatusText(out).print(ensemble, forecast, concerns);
+        }
+    }
+
+    private static List<String> journals(Network network, EnsembleReport ensemble) {
+        List<String> journals = new ArrayList<>();
+        for (ServerReport server : ensemble.servers()) {
+            if (server.standing() == null) {
+                continue;
+            }
+            try {
+                journals.add(FourLetterWord.ask(network, server.address(), "jrnl"));
+            } catch (IOException e) {
+                // The forecast can be made without this server's journal.
+            }
+        }
+        return journals;
+    }
+}

@@ -1,0 +1,116 @@
+package io.matriarch.cli.ensemble;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code matriarch ensemble transfer-leader}: transfers leadership to a specific server without disconnecting clients. */
+@Command(
+        name = "transfer-leader",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Transfer leadership to a specific server.%n",
+            "The leader stops accepting writes and waits until all pending writes are committed and logged on the"
+                    + " target. The other servers then follow the target without an election. Clients keep their"
+                    + " connections, and the new leader processes the requests that arrive during the transfer.%n",
+            "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, or"
+                    + " from any host if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
+                    + " the request or be the target. The Matriarch servers must form a quorum.%n",
+            "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
+        },
+        optionListHeading = "%nOptions:%n",
+        footerHeading = "%nExample:%n",
+        footer = "  matriarch ensemble transfer-leader --to 2 --servers localhost:2181")
+public final class TransferLeaderCommand implements Callable<Integer> {
+    private static final String DONE = "done: ";
+    private static final String REFUSED = "refused: ";
+    private static final int SERVICE_SECONDS = 10;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private EnsembleAddressOptions whom;
+
+    @Option(names = "--to", paramLabel = "ID", required = true, description = "Server id of the new leader.")
+    private long target;
+
+    @Override
+    public Integer call() {
+        Network network = whom.network();
+        List<Address> servers;
+        try {
+            servers = List.copyOf(whom.addresses().keySet());
+        } catch (CannotVerifyException e) {
+            return nobody(String.valueOf(e.getMessage()));
+        }
+        OptionalInt exit = transferThroughAny(network, servers);
+        if (exit.isEmpty()) {
+            // The given servers may be ZooKeeper servers of a mixed ensemble.
+            exit = transferThroughAny(network, EnsembleDiscovery.otherMatriarchMembers(network, servers));
+        }
+        return exit.orElseGet(() -> nobody("no server responded"));
+    }
+
+    private OptionalInt transferThroughAny(Network network, List<Address> servers) {
+        for (Address server : servers) {
+            try {
+                return OptionalInt.of(transfer(network, server));
+            } catch (IOException e) {
+                spec.commandLine().getErr().println(server + ": " + e.getMessage());
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private int nobody(String why) {
+        spec.commandLine().getErr().println(why);
+        return ExitCode.USAGE;
+    }
+
+    private int transfer(Network network, Address server) throws IOException {
+        long beganNanos = System.nanoTime();
+        String answer =
+                FourLetterWord.ask(network, server, "lead " + target + "\n").strip();
+        if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
+            spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
+            return ExitCode.OK;
+        }
+        if (answer.startsWith(REFUSED)) {
+            spec.commandLine().getErr().println(answer.substring(REFUSED.length()));
+            return ExitCode.SOFTWARE;
+        }
+        if (!answer.startsWith(DONE)) {
+            throw new IOException("unexpected response: " + answer);
+        }
+        awaitService(network, server, beganNanos);
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+        spec.commandLine()
+                .getOut()
+                .println(answer.substring(DONE.length()) + "; " + server + " is serving after " + millis + " ms");
+        return ExitCode.OK;
+    }
+
+    /** Waits until the queried server is serving again, as the new leader or as its follower. */
+    private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
+        while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
+            if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
+                throw new IOException("the server did not resume serving within " + SERVICE_SECONDS
+                        + " s of the leadership transfer");
+            }
+        }
+    }
+}

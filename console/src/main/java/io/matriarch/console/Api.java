@@ -1,0 +1,394 @@
+package io.matriarch.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.batch.BatchClient;
+import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.journal.ElectionHistory;
+import io.matriarch.admin.load.EnsembleLoad;
+import io.matriarch.console.access.SessionPool;
+import io.matriarch.console.access.VisiblePaths;
+import io.matriarch.console.candidates.CandidateQueue;
+import io.matriarch.console.candidates.Candidates;
+import io.matriarch.console.ensemble.Clients;
+import io.matriarch.console.ensemble.EnsembleMonitor;
+import io.matriarch.console.playground.PlaygroundRunner;
+import io.matriarch.console.request.ApiException;
+import io.matriarch.console.request.RequestParameters;
+import io.matriarch.console.request.WriteLimit;
+import io.matriarch.console.stream.Streams;
+import io.matriarch.console.znode.Writes;
+import io.matriarch.console.znode.ZnodeHistory;
+import io.matriarch.console.znode.Znodes;
+import io.matriarch.server.http.BodyTooLargeException;
+import io.matriarch.server.http.HttpAnswer;
+import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.load.Usage;
+import io.matriarch.sim.world.Playground;
+import io.matriarch.wire.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
+
+/** Routes requests under {@code /api/v1/}. Handlers run on worker threads and may block on the servers. */
+final class Api {
+    static final String PREFIX = "/api/v1/";
+
+    /** The header with the caller's ZooKeeper credentials, such as {@code digest:ann:password}. */
+    static final String CREDENTIALS = "X-ZooKeeper-Auth";
+
+    private static final String ELECTION = "elections/";
+
+    /** The memory for each byte of a body: the body, its copy, and the request to the server in a growing buffer. */
+    private static final int RAW_EXPANSION = 4;
+
+    /** The parser also holds each string in UTF-16. */
+    private static final int JSON_EXPANSION = 6;
+
+    private final EnsembleMonitor observation;
+    private final SessionPool callers;
+    private final Clients clients;
+    private final Candidates candidates;
+    private final Streams streams;
+    private final ZnodeHistory history;
+    private final boolean mayWrite;
+    private final @Nullable PlaygroundRunner playground;
+    private final Znodes znodes = new Znodes();
+    private final WriteLimit limit;
+    private final Writes writes;
+    private final JsonMapper mapper = new JsonMapper();
+
+    /**
+     * Creates the API.
+     *
+     * @param mayWrite whether callers may modify znodes, with their own credentials
+     * @param playground null if the playground is not available
+     */
+    Api(
+            EnsembleMonitor observation,
+            SessionPool callers,
+            Clients clients,
+            Candidates candidates,
+            Streams streams,
+            ZnodeHistory history,
+            boolean mayWrite,
+            WriteLimit limit,
+            @Nullable PlaygroundRunner playground) {
+        this.playground = playground;
+        this.observation = observation;
+        this.callers = callers;
+        this.clients = clients;
+        this.candidates = candidates;
+        this.streams = streams;
+        this.history = history;
+        this.mayWrite = mayWrite;
+        this.limit = limit;
+        this.writes = new Writes(limit);
+    }
+
+    /** Reads the body of a write. Fails without reading it if the request cannot succeed. Does not block. */
+    CompletableFuture<Bytes> body(String what, HttpRequest request) {
+        if (!isRead(request) && !mayWrite) {
+            return CompletableFuture.failedFuture(new ApiException(
+                    403,
+                    "READ_ONLY",
+                    "this console is read-only; enable writes with --allow-writes,"
+                            + " or with console.allowWrites=true on a server"));
+        } else if (!request.method().equals("PUT") && !request.method().equals("POST")) {
+            return CompletableFuture.completedFuture(Bytes.EMPTY);
+        }
+        boolean isJson = !what.equals("znode");
+        return request.readBody(limit.maxBodyBytes(isJson), isJson ? JSON_EXPANSION : RAW_EXPANSION);
+    }
+
+    private static boolean isRead(HttpRequest request) {
+        return request.method().equals("GET") || request.method().equals("HEAD");
+    }
+
+    /**
+     * Handles a request and returns its result or an error response.
+     *
+     * @param what the path after {@link #PREFIX}
+     * @param body the result of {@link #body}
+     */
+    HttpAnswer answer(String what, HttpRequest request, Bytes body) throws InterruptedException {
+        String path = RequestParameters.parameter(request, "path", "/");
+        try {
+            return isRead(request) ? read(what, path, request) : json(200, write(what, path, request, body));
+        } catch (ApiException e) {
+            return refusal(e);
+        } catch (KeeperException e) {
+            return refusal(ApiException.of(e, path));
+        }
+    }
+
+    private JsonNode write(String what, String path, HttpRequest request, Bytes body)
+            throws ApiException, KeeperException, InterruptedException {
+        RequestParameters.requirePath(path);
+        if (what.equals("sessions") && request.method().equals("DELETE")) {
+            return clients.end(credentials(request), RequestParameters.parameter(request, "session", ""));
+        }
+        try (SessionPool.Session session = callers.session(credentials(request))) {
+            return writes.answer(session.client(), what, path, request, body);
+        }
+    }
+
+    private HttpAnswer read(String what, String path, HttpRequest request)
+            throws ApiException, KeeperException, InterruptedException {
+        JsonNode told = ofServers(what, request);
+        if (told != null) {
+            return json(request, told);
+        }
+        RequestParameters.requirePath(path);
+        if (what.equals("events")) {
+            return events(path, request);
+        }
+        try (SessionPool.Session session = callers.session(reader(request))) {
+            return look(what, path, request, session.client());
+        }
+    }
+
+    private HttpAnswer events(String path, HttpRequest request)
+            throws ApiException, KeeperException, InterruptedException {
+        String election = request.parameter("leader");
+        if (election != null) {
+            RequestParameters.requirePath(election);
+            return streams.leadership(reader(request), election);
+        } else if (request.parameter("path") == null) {
+            return streams.elections();
+        }
+        // A browser reconnects with the original URL and adds this header, so the header takes precedence over "from".
+        String lastId = request.header("Last-Event-ID");
+        return lastId == null
+                ? streams.changes(reader(request), path, request.parameter("from"), true)
+                : streams.changes(reader(request), path, lastId, false);
+    }
+
+    /** Handles the endpoints that work without a ZooKeeper session; returns null for all others. */
+    private @Nullable JsonNode ofServers(String what, HttpRequest request) throws ApiException, InterruptedException {
+        return switch (what) {
+            case "openapi.json" -> description();
+            case "overview" ->
+                observation
+                        .overview()
+                        .put("writable", mayWrite)
+                        .put("playground", playground != null)
+                        .put("history", history.isAvailable());
+            case "playground" -> play(request);
+            case "load" -> load(request);
+            case "members" -> observation.outlook().members();
+            case "elections" -> observation.elections();
+            case "sessions" -> sessions(request);
+            default -> what.startsWith(ELECTION) ? election(what.substring(ELECTION.length())) : null;
+        };
+    }
+
+    private JsonNode sessions(HttpRequest request) throws ApiException, InterruptedException {
+        Clients.Query query = new Clients.Query(
+                RequestParameters.parameter(request, "find", ""),
+                RequestParameters.count(request, "ephemerals", Clients.MAX_EPHEMERALS, Clients.MAX_EPHEMERALS),
+                "true".equals(request.parameter("watches")));
+        VisiblePaths visible = new VisiblePaths(callers, reader(request));
+        return withOmission(clients.json(query, visible).put("mayEnd", mayWrite && clients.mayEnd()), visible);
+    }
+
+    private static JsonNode withOmission(ObjectNode response, VisiblePaths visible) {
+        String omission = visible.omission();
+        if (omission != null) {
+            response.withArrayProperty("omissions").add(omission);
+        }
+        return response;
+    }
+
+    private JsonNode load(HttpRequest request) throws ApiException, InterruptedException {
+        int limit = RequestParameters.count(request, "limit", 10, EnsembleLoad.MAX_ROWS);
+        Usage.Measure measure;
+        try {
+            measure = EnsembleLoad.measure(RequestParameters.parameter(request, "sort", "requests"));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.badRequest("sort: " + e.getMessage());
+        }
+        VisiblePaths visible = new VisiblePaths(callers, reader(request));
+        return withOmission(observation.load(measure, limit, visible), visible);
+    }
+
+    private JsonNode play(HttpRequest request) throws ApiException {
+        PlaygroundRunner place = playground;
+        if (place == null) {
+            throw new ApiException(
+                    403,
+                    "NO_PLAYGROUND",
+                    "the playground is not available on a server's admin port;" + " run 'matriarch console'");
+        }
+        return place.run(
+                new Playground.Ensemble(
+                        RequestParameters.number(request, "seed", 1),
+                        RequestParameters.number(request, "servers", 5),
+                        RequestParameters.number(request, "clients", 0)),
+                RequestParameters.parameter(request, "happenings", ""),
+                request.parameter("election"));
+    }
+
+    private JsonNode description() {
+        try (InputStream file = Api.class.getResourceAsStream("openapi.json")) {
+            return mapper.readTree(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read openapi.json from the jar", e);
+        }
+    }
+
+    private HttpAnswer look(String what, String path, HttpRequest request, BatchClient client)
+            throws ApiException, KeeperException, InterruptedException {
+        boolean isRaw = RequestParameters.parameter(request, "raw", "false").equals("true");
+        return switch (what) {
+            case "znode" -> isRaw ? raw(client.getData(path, false, null)) : json(request, znodes.one(client, path));
+            case "znodes" ->
+                json(
+                        request,
+                        znodes.children(
+                                client,
+                                request::reserveMemory,
+                                path,
+                                new Znodes.Page(
+                                        RequestParameters.number(request, "limit", 100),
+                                        request.parameter("after"),
+                                        RequestParameters.parameter(request, "find", ""),
+                                        RequestParameters.parameter(request, "data", "false")
+                                                .equals("true"))));
+            case "history" ->
+                json(
+                        request,
+                        history.page(
+                                client, reader(request), path, request.parameter("until"), request::reserveMemory));
+            case "history/data" ->
+                json(
+                        request,
+                        history.data(client, reader(request), path, RequestParameters.parameter(request, "zxid", "")));
+            case "candidates" ->
+                json(
+                        request,
+                        request.parameter("path") == null ? candidates.list(client) : candidates.at(client, path));
+            case "leader" -> leader(request, CandidateQueue.readLeader(client, path), isRaw);
+            default -> throw new ApiException(404, "NOTHING_HERE", "unknown endpoint " + PREFIX + what);
+        };
+    }
+
+    private JsonNode election(String id) throws ApiException {
+        ElectionHistory chronicle = observation.chronicle();
+        ObjectNode election = chronicle.election(id);
+        if (election == null) {
+            throw new ApiException(404, "NO_ELECTION", "election " + id + " was not found in any server's journal");
+        }
+        return election;
+    }
+
+    private HttpAnswer leader(HttpRequest request, CandidateQueue line, boolean isRaw) throws ApiException {
+        CandidateQueue.Candidate leader = line.leader();
+        if (leader == null) {
+            throw new ApiException(404, "NO_LEADER", "there are no candidates under " + line.path());
+        } else if (isRaw) {
+            return raw(leader.data().toByteArray());
+        }
+        ObjectNode node = mapper.createObjectNode();
+        line.into(node, leader);
+        return json(request, node);
+    }
+
+    // --- credentials and parameters ---
+
+    private List<Credentials> reader(HttpRequest request) throws ApiException {
+        List<Credentials> own = credentials(request);
+        return own.isEmpty() ? callers.defaultCredentials() : own;
+    }
+
+    private static List<Credentials> credentials(HttpRequest request) throws ApiException {
+        String text = request.header(CREDENTIALS);
+        if (text == null) {
+            return List.of();
+        }
+        int colon = text.indexOf(':');
+        if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
+            throw ApiException.badRequest(
+                    CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
+        }
+        return List.of(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
+    }
+
+    // --- responses ---
+
+    HttpAnswer refusal(BodyTooLargeException why) {
+        return refusal(limit.tooLarge("The request is too large: " + why.getMessage()));
+    }
+
+    /** Limits each of the caches. */
+    void limitCaches(long bytes) {
+        znodes.limitCache(bytes);
+        streams.limitCache(bytes);
+    }
+
+    HttpAnswer refusal(ApiException why) {
+        return json(
+                why.status(), mapper.createObjectNode().put("error", why.code()).put("message", why.getMessage()));
+    }
+
+    /** Responds to a read. Escaping can make JSON six times larger than the data, so the memory is reserved first. */
+    private HttpAnswer json(HttpRequest request, JsonNode node) {
+        DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream());
+        writeJson(counter, node);
+        request.reserveMemory(counter.size());
+        return json(200, node, counter.size());
+    }
+
+    private HttpAnswer json(int status, JsonNode node) {
+        return json(status, node, 0);
+    }
+
+    private HttpAnswer json(int status, JsonNode node, int expectedBytes) {
+        ResponseBuffer buffer = new ResponseBuffer(expectedBytes);
+        writeJson(buffer, node);
+        return new HttpAnswer(
+                status, Map.of("Content-Type", "application/json", "Cache-Control", "no-store"), buffer.bytes());
+    }
+
+    private void writeJson(OutputStream out, JsonNode node) {
+        try {
+            mapper.writeValue(out, node);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot serialize the response as JSON", e);
+        }
+    }
+
+    /** Exposes what was written without a copy. */
+    private static final class ResponseBuffer extends ByteArrayOutputStream {
+        ResponseBuffer(int capacity) {
+            super(capacity);
+        }
+
+        Bytes bytes() {
+            return Bytes.wrap(buf, 0, count);
+        }
+    }
+
+    /** Returns data unchanged, as an attachment so that a browser never renders untrusted content. */
+    private static HttpAnswer raw(byte @Nullable [] data) {
+        return new HttpAnswer(
+                200,
+                Map.of(
+                        "Content-Type",
+                        "application/octet-stream",
+                        "Content-Disposition",
+                        "attachment",
+                        "Cache-Control",
+                        "no-store"),
+                Bytes.wrap(data == null ? new byte[0] : data));
+    }
+}

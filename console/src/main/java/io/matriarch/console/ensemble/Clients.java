@@ -1,0 +1,260 @@
+package io.matriarch.console.ensemble;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.status.EnsembleOverview;
+import io.matriarch.console.access.SessionPool;
+import io.matriarch.console.access.VisiblePaths;
+import io.matriarch.console.request.ApiException;
+import io.matriarch.console.znode.ChangeLog;
+import io.matriarch.server.admin.PageServer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists connected clients, busiest first and the console itself last. The data comes from {@code cons} and {@code dump}. */
+public final class Clients {
+    /** Matches a line of {@code cons}: {@code /10.0.0.7:4122[1](queued=0,recved=12,sent=12,sid=0x1000a,…,to=30000,…)}. */
+    private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
+
+    private static final int MAX_LISTED = 1000;
+    public static final int MAX_EPHEMERALS = 100;
+
+    /** Watches are reported for at most this many sessions, because listing them is expensive for a server. */
+    private static final int MAX_WATCHING = 10;
+
+    private static final int MAX_WATCHES = 1000;
+
+    private final EnsembleMonitor observation;
+    private final SessionPool ownSessions;
+    private final @Nullable PageServer server;
+    private final JsonMapper mapper = new JsonMapper();
+    private final CachedValue<Listing> listing = new CachedValue<>(2_000, this::read);
+    private Map<String, Client> before = Map.of();
+
+    /**
+     * The result of one poll, before any ACL is applied.
+     *
+     * @param untold the servers that rejected {@code cons}
+     */
+    private record Listing(
+            List<Client> clients,
+            SessionPaths ephemerals,
+            Map<String, Integer> positions,
+            List<String> untold,
+            List<String> omissions) {}
+
+    /**
+     * A request for the list.
+     *
+     * @param find a substring of the address, the session id or a visible ephemeral path
+     * @param maxEphemerals the number of paths to list for each session
+     * @param isWatching whether to include the watches of the first few matches
+     */
+    public record Query(String find, int maxEphemerals, boolean isWatching) {}
+
+    /** One connection. {@code requests} is the rate per second since the previous poll, or -1 on the first poll. */
+    private record Client(String address, String server, Map<String, String> fields, long atNanos, double requests) {
+        long field(String name) {
+            String text = fields.getOrDefault(name, "");
+            return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+        }
+
+        String session() {
+            return fields.getOrDefault("sid", "");
+        }
+    }
+
+    /** Creates the list. {@code server} is the server that hosts the console, or null for a standalone console. */
+    public Clients(EnsembleMonitor observation, SessionPool ownSessions, @Nullable PageServer server) {
+        this.observation = observation;
+        this.ownSessions = ownSessions;
+        this.server = server;
+    }
+
+    private Listing read() throws ApiException {
+        EnsembleOverview outlook = observation.outlook();
+        List<Client> found = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        String dump = null;
+        for (Address server : outlook.answering()) {
+            String answer = observation.ask(server, "cons");
+            if (answer == null) {
+                silent.add(server.toString());
+                continue;
+            }
+            answer.lines().forEach(line -> {
+                Matcher parts = LINE.matcher(line);
+                if (parts.matches()) {
+                    found.add(client(parts.group(1), server.toString(), parts.group(2)));
+                }
+            });
+            dump = dump == null ? observation.ask(server, "dump") : dump;
+        }
+        found.removeIf(client -> client.session().isEmpty());
+        found.sort(Comparator.comparingDouble(Client::requests).reversed().thenComparing(Client::address));
+        Map<String, Client> now = new HashMap<>();
+        found.forEach(client -> now.put(client.session(), client));
+        before = now;
+        List<String> omissions = new ArrayList<>(outlook.omissions());
+        if (!silent.isEmpty()) {
+            omissions.add("No client list from " + String.join(", ", silent) + ". Add cons to 4lw.commands.whitelist.");
+        }
+        if (dump == null && silent.size() < outlook.answering().size()) {
+            omissions.add("No server lists its ephemeral znodes. Add dump to 4lw.commands.whitelist.");
+        }
+        SessionPaths ephemerals = new SessionPaths(dump == null ? "" : dump);
+        return new Listing(found, ephemerals, ephemerals.positions(), silent, omissions);
+    }
+
+    private Client client(String address, String server, String text) {
+        Map<String, String> fields = new HashMap<>();
+        for (String field : text.split(",")) {
+            int equals = field.indexOf('=');
+            if (equals > 0) {
+                fields.put(field.substring(0, equals), field.substring(equals + 1));
+            }
+        }
+        Client now = new Client(address, server, fields, System.nanoTime(), -1);
+        Client last = before.get(now.session());
+        if (last == null || last.field("recved") > now.field("recved")) {
+            return now;
+        }
+        double seconds = Math.max(1, now.atNanos() - last.atNanos()) / 1e9;
+        return new Client(
+                address, server, fields, now.atNanos(), (now.field("recved") - last.field("recved")) / seconds);
+    }
+
+    /** Returns the clients that match the query, with the paths that the caller may see. */
+    public ObjectNode json(Query query, VisiblePaths visible) throws ApiException, InterruptedException {
+        Listing now = listing.get();
+        // The search must not confirm a hidden name, so it sees only visible paths.
+        Set<String> hits = query.find().isEmpty()
+                ? Set.of()
+                : Set.copyOf(visible.ofRecent(now.clients().stream()
+                        .flatMap(client -> now.ephemerals().of(client.session()).stream())
+                        .filter(path -> path.contains(query.find()))
+                        .toList()));
+        Set<String> own = ownSessions.sessionIds();
+        List<Client> matching = now.clients().stream()
+                .filter(client -> client.address().contains(query.find())
+                        || client.session().contains(query.find())
+                        || now.ephemerals().of(client.session()).stream().anyMatch(hits::contains))
+                .sorted(Comparator.comparing(client -> own.contains(client.session())))
+                .toList();
+        List<Client> listed = first(matching, MAX_LISTED);
+        visible.check(listed.stream()
+                .flatMap(client -> first(now.ephemerals().of(client.session()), query.maxEphemerals()).stream())
+                .toList());
+        ObjectNode root = mapper.createObjectNode().put("total", now.clients().size());
+        root.put(
+                "consoleSessions",
+                now.clients().stream()
+                        .filter(client -> own.contains(client.session()))
+                        .count());
+        ArrayNode list = root.putArray("sessions");
+        for (Client client : listed) {
+            ObjectNode node = list.addObject().put("console", own.contains(client.session()));
+            one(node, client);
+            List<String> owned = now.ephemerals().of(client.session());
+            List<String> checked = first(owned, query.maxEphemerals());
+            List<String> readable = visible.ofRecent(checked);
+            List<String> shown = Stream.concat(owned.stream().filter(hits::contains), readable.stream())
+                    .distinct()
+                    .limit(query.maxEphemerals())
+                    .toList();
+            shown.forEach(node.putArray("ephemerals")::add);
+            ArrayNode positions = node.putArray("positions");
+            shown.forEach(path -> positions.add(now.positions().get(path)));
+            node.put("ephemeralCount", owned.size()).put("hiddenEphemerals", checked.size() - readable.size());
+            if (query.isWatching() && list.size() <= MAX_WATCHING) {
+                watches(node, client, visible);
+            }
+        }
+        root.put("matching", matching.size());
+        now.untold().forEach(root.putArray("notTold")::add);
+        now.omissions().forEach(root.putArray("omissions")::add);
+        return root;
+    }
+
+    private static <T> List<T> first(List<T> all, int limit) {
+        return all.subList(0, Math.min(limit, all.size()));
+    }
+
+    private static void one(ObjectNode node, Client client) {
+        node.put("client", client.address())
+                .put("session", client.session())
+                .put("server", client.server())
+                .put("timeoutMillis", client.field("to"))
+                .put("establishedMillis", client.field("est"))
+                .put("lastAnswerMillis", client.field("lresp"))
+                .put("requestsPerSecond", client.requests() < 0 ? null : (Double) rounded(client.requests()))
+                .put("latencyMillis", client.field("avglat"))
+                .put("maxLatencyMillis", client.field("maxlat"))
+                .put("queued", client.field("queued"));
+    }
+
+    /** Adds the client's watches to {@code node}, or null if its server does not report them. */
+    private void watches(ObjectNode node, Client client, VisiblePaths visible) throws InterruptedException {
+        List<String> paths = null;
+        if (server != null) {
+            paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
+        }
+        String answer = paths == null ? observation.ask(Address.parse(client.server()), "wchc") : null;
+        if (answer != null && !answer.contains("not in the whitelist")) {
+            paths = new SessionPaths(answer).of(client.session());
+        }
+        if (paths == null) {
+            node.putNull("watches");
+        } else {
+            List<String> checked = first(paths, MAX_WATCHES);
+            List<String> shown = visible.ofWatched(checked);
+            shown.forEach(node.putArray("watches")::add);
+            node.put("hiddenWatches", checked.size() - shown.size());
+        }
+    }
+
+    /** Returns whether this console can close sessions. That requires a server, because the client API cannot do it. */
+    public boolean mayEnd() {
+        return server != null;
+    }
+
+    /** Closes a session, which deletes its ephemeral znodes. */
+    public ObjectNode end(List<Credentials> caller, String session) throws ApiException {
+        if (server == null) {
+            throw new ApiException(
+                    501, "NOT_HERE", "only the console on a Matriarch server's admin port can close sessions");
+        } else if (!session.matches("0x[0-9a-f]{1,16}")) {
+            throw ApiException.badRequest("session must be a hexadecimal id, such as 0x100001234560000");
+        }
+        PageServer.End end =
+                ChangeLog.await(server.endSession(ChangeLog.proofs(caller), ChangeLog.parseSessionId(session)), null);
+        if (end == null) {
+            throw new ApiException(503, "NO_SERVER", "the server did not respond in time");
+        }
+        return switch (end) {
+            case BEGUN -> mapper.createObjectNode().put("session", session);
+            case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "session " + session + " does not exist");
+            case REFUSED ->
+                throw new ApiException(
+                        403,
+                        "NOAUTH",
+                        "closing a session requires all permissions on the root znode; if ACLs or required authentication restrict clients,"
+                                + " it requires the super user or a user that the root's ACL names");
+        };
+    }
+
+    private static double rounded(double value) {
+        return Math.round(value * 10) / 10.0;
+    }
+}

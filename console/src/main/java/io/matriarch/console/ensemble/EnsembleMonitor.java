@@ -1,0 +1,188 @@
+package io.matriarch.console.ensemble;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.EnsembleDiscovery;
+import io.matriarch.admin.journal.ElectionHistory;
+import io.matriarch.admin.load.EnsembleLoad;
+import io.matriarch.admin.load.LoadQuery;
+import io.matriarch.admin.status.EnsembleOverview;
+import io.matriarch.console.access.VisiblePaths;
+import io.matriarch.console.request.ApiException;
+import io.matriarch.server.internal.load.Usage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Polls the servers for their status and election journals, on demand and at most about once per second. */
+public final class EnsembleMonitor {
+    private static final int OUTLOOK_MILLIS = 900;
+    /** Journals are reloaded at this interval because some entries, such as the first write, do not change a server's status. */
+    private static final long JOURNAL_SECONDS = 15;
+
+    private final Network network;
+    private final String name;
+    private final CachedValue<EnsembleOverview> outlook;
+    private final CachedValue<ElectionHistory> chronicle;
+    private final CachedValue<EnsembleLoad> load;
+    private final LoadHistory hour = new LoadHistory();
+    private final EnsembleDiscovery discovery;
+    private volatile List<Address> addresses;
+
+    private String standing = "";
+    private List<String> journals = List.of();
+    private ElectionHistory known = ElectionHistory.of(List.of());
+    private long readNanos;
+
+    /** Creates the monitor. {@code name} is the ensemble's display name. */
+    public EnsembleMonitor(Network network, List<Address> servers, String name) {
+        this.name = name;
+        this.network = network;
+        Map<Address, @Nullable Long> given = new LinkedHashMap<>();
+        servers.forEach(server -> given.put(server, null));
+        this.discovery = new EnsembleDiscovery(network, given);
+        this.addresses = discovery.addresses();
+        this.outlook = new CachedValue<>(OUTLOOK_MILLIS, this::look);
+        this.chronicle = new CachedValue<>(OUTLOOK_MILLIS, this::read);
+        this.load = new CachedValue<>(OUTLOOK_MILLIS, () -> new LoadQuery(network).measure(addresses(), 1));
+    }
+
+    /** Called by one thread at a time. */
+    private EnsembleOverview look() {
+        EnsembleOverview now = EnsembleOverview.of(discovery);
+        addresses = discovery.addresses();
+        return now;
+    }
+
+    /** Returns the given and the discovered client addresses, as of the last poll. Does not block. */
+    public List<Address> addresses() {
+        return addresses;
+    }
+
+    public EnsembleOverview outlook() throws ApiException {
+        return outlook.get();
+    }
+
+    /** Returns the response for the {@code load} endpoint. Blocks for the second that the servers need to measure their load. */
+    public ObjectNode load(Usage.Measure measure, int limit, VisiblePaths visible)
+            throws ApiException, InterruptedException {
+        EnsembleOverview now = outlook(); // discovers the members
+        ObjectNode root = load.get().json(measure, limit);
+        JsonNode ranked = root.path("paths");
+        // The row of a subtree, /a/**, is checked like a child of /a.
+        List<String> readable = visible.ofRecent(ranked.findValuesAsText("name"));
+        ArrayNode shown = root.putArray("paths");
+        for (JsonNode row : ranked) {
+            if (readable.contains(row.path("name").asText())) {
+                shown.add(row);
+            }
+        }
+        root.put("hiddenPaths", ranked.size() - shown.size());
+        ArrayNode omissions = omissions(root, now);
+        for (JsonNode missing : root.path("missing")) {
+            String server = missing.path("server").asText();
+            if (now.answering().stream().anyMatch(address -> address.toString().equals(server))) {
+                omissions.add(
+                        server + " is not included: " + missing.path("reason").asText() + ".");
+            }
+        }
+        return root;
+    }
+
+    /** Returns the response for the {@code elections} endpoint. */
+    public ObjectNode elections() throws ApiException {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        root.set("elections", chronicle().list());
+        omissions(root, outlook());
+        return root;
+    }
+
+    private static ArrayNode omissions(ObjectNode response, EnsembleOverview now) {
+        ArrayNode omissions = response.putArray("omissions");
+        now.omissions().forEach(omissions::add);
+        return omissions;
+    }
+
+    public ElectionHistory chronicle() throws ApiException {
+        return chronicle.get();
+    }
+
+    /** Called by one thread at a time. */
+    private ElectionHistory read() throws ApiException {
+        EnsembleOverview now = outlook();
+        boolean isOld = System.nanoTime() - readNanos > TimeUnit.SECONDS.toNanos(JOURNAL_SECONDS);
+        if (now.isLed() && !isOld && now.electionFingerprint().equals(standing)) {
+            return known;
+        }
+        List<String> answers = new ArrayList<>();
+        for (Address server : now.withJournal()) {
+            String answer = ask(server, "jrnl");
+            if (answer != null) {
+                answers.add(answer);
+            }
+        }
+        // Ignore the first line, which contains the time of the response.
+        List<String> told = answers.stream()
+                .map(answer -> answer.substring(answer.indexOf('\n') + 1))
+                .toList();
+        if (!told.equals(journals)) {
+            journals = told;
+            known = ElectionHistory.of(answers);
+        }
+        standing = now.electionFingerprint();
+        readNanos = System.nanoTime();
+        return known;
+    }
+
+    /** Sends a four-letter word; returns null if the server is unreachable or rejects it. */
+    @Nullable
+    String ask(Address server, String word) {
+        try {
+            return FourLetterWord.ask(network, server, word);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Returns the response for the {@code overview} endpoint. */
+    public ObjectNode overview() throws ApiException {
+        EnsembleOverview now = outlook();
+        ElectionHistory past = chronicle();
+        ObjectNode root = now.json(past.tookMicros());
+        root.put("name", name);
+        root.put("atMicros", System.currentTimeMillis() * 1000);
+        ArrayNode elections = past.list();
+        root.set("lastElection", elections.isEmpty() ? null : elections.get(0));
+        root.set("reigns", past.leaderships());
+        root.set("runs", past.runs());
+        omissions(root, now);
+        hour.into(root.putObject("hour"));
+        return root;
+    }
+
+    /** Records one sample of the load metrics. Call it periodically. */
+    public void sample() throws ApiException {
+        EnsembleOverview now = outlook();
+        long received = 0;
+        for (Address server : now.answering()) {
+            String answer = ask(server, "srvr");
+            received += answer == null
+                    ? 0
+                    : answer.lines()
+                            .filter(line -> line.matches("Received: \\d{1,18}"))
+                            .mapToLong(line -> Long.parseLong(line.substring("Received: ".length())))
+                            .sum();
+        }
+        hour.note(new LoadHistory.Sample(
+                System.currentTimeMillis(), now.lastZxid(), received, now.forceMicros(), now.sessions()));
+    }
+}

@@ -1,0 +1,73 @@
+package io.matriarch.console.ensemble;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.ToDoubleBiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Load metrics for the last hour, as sampled by this process and reported as one value per minute. */
+final class LoadHistory {
+    private static final int MINUTES = 61;
+    private static final long MINUTE_MILLIS = 60_000;
+
+    /**
+     * The counters at one point in time.
+     *
+     * @param zxid the highest zxid of all servers
+     * @param received the number of requests since the servers started
+     * @param forceMicros the fsync latency; -1 if unknown
+     */
+    record Sample(long atMillis, long zxid, long received, long forceMicros, int sessions) {}
+
+    private final Deque<Sample> samples = new ArrayDeque<>();
+
+    synchronized void note(Sample sample) {
+        samples.add(sample);
+        while (!samples.isEmpty() && samples.peek().atMillis() < sample.atMillis() - (MINUTES + 1) * MINUTE_MILLIS) {
+            samples.remove();
+        }
+    }
+
+    /** Writes 61 values for each metric, oldest first. A minute without samples is null. */
+    synchronized void into(ObjectNode node) {
+        List<Sample> all = List.copyOf(samples);
+        long now = all.isEmpty() ? 0 : all.get(all.size() - 1).atMillis();
+        ArrayNode writes = node.putArray("writes");
+        ArrayNode requests = node.putArray("requests");
+        ArrayNode forces = node.putArray("forceMicros");
+        ArrayNode sessions = node.putArray("sessions");
+        for (int minute = MINUTES - 1; minute >= 0; minute--) {
+            long to = now - minute * MINUTE_MILLIS;
+            Sample first = null;
+            Sample last = null;
+            for (Sample sample : all) {
+                // Rates need the last sample before the minute, too.
+                if (sample.atMillis() <= to - MINUTE_MILLIS || first == null) {
+                    first = sample;
+                }
+                last = sample.atMillis() > to - MINUTE_MILLIS && sample.atMillis() <= to ? sample : last;
+            }
+            add(writes, first, last, (a, b) -> a.zxid() >>> 32 == b.zxid() >>> 32 ? b.zxid() - a.zxid() : -1);
+            // A restarted server counts from 0 again, which can make the difference negative.
+            add(requests, first, last, (a, b) -> b.received() - a.received());
+            forces.add(last == null || last.forceMicros() < 0 ? null : (Long) last.forceMicros());
+            sessions.add(last == null ? null : (Integer) last.sessions());
+        }
+    }
+
+    private static void add(
+            ArrayNode values,
+            @Nullable Sample from,
+            @Nullable Sample to,
+            ToDoubleBiFunction<Sample, Sample> difference) {
+        double count = from == null || to == null || from.equals(to) ? -1 : difference.applyAsDouble(from, to);
+        if (count < 0 || from == null || to == null) {
+            values.addNull();
+        } else {
+            values.add(Math.round(count * 10_000 / Math.max(1, to.atMillis() - from.atMillis())) / 10.0);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+// Tests the modules of the console's page that need no browser. PageScriptsTest runs this file.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+const PAGE = new URL('../../main/resources/io/matriarch/console/page/', import.meta.url);
+/** Node would load a .js file outside a package as CommonJS. */
+const load = (/** @type {string} */ name) => import(`data:text/javascript;base64,${readFileSync(new URL(name, PAGE), 'base64')}`);
+const [{ indentJson }, { shorten, visible }, { diff }] = await Promise.all(['json.js', 'text.js', 'diff.js'].map(load));
+
+test('JSON keeps its numbers, escapes, duplicate keys and key order', () => {
+  const text = '{"b":9007199254740993,"b":1.0,"2":-0,"1":[1E400,"\\u0041\\/"]}';
+  assert.equal(indentJson(text).join('').replace(/\s/g, ''), text);
+});
+
+test('JSON is indented like JSON.stringify, and only keys are marked', () => {
+  const value = { 'a": {': ['x, y: [', {}, [], [[null]], 'z\\'], '': { c: true } };
+  const parts = indentJson(JSON.stringify(value, null, '\t'));
+  assert.equal(parts.join(''), JSON.stringify(value, null, 2));
+  assert.deepEqual(parts.filter((/** @type {string} */ _, /** @type {number} */ i) => i % 2), ['"a\\": {"', '""', '"c"']);
+});
+
+test('other text is not JSON', () => {
+  for (const text of ['', '12', '[section]', '{"a":1} x', '{"a":}']) assert.equal(indentJson(text), null);
+});
+
+test('deep nesting and long strings do not explode', () => {
+  assert.ok(indentJson('['.repeat(2000) + ']'.repeat(2000)).join('').length < 400000);
+  assert.equal(indentJson(`["${'\\n'.repeat(500000)}"]`).join('').length, 1000008);
+});
+
+test('invisible characters are shown, and scripts and emoji are not changed', () => {
+  assert.equal(visible('a\u202egpj\u2066\u200f\u200b\x1b'), 'a‹U+202E›gpj‹U+2066›‹U+200F›‹U+200B›‹U+001B›');
+  const plain = 'שלום\tمی\u200cخواهم\r\n👩\u200d💻';
+  assert.equal(visible(plain), plain);
+});
+
+test('a long name keeps both ends and whole characters', () => {
+  assert.equal(shorten('abcdefgh', 8), 'abcdefgh');
+  assert.equal(shorten('abcdefghi', 8), 'abc…fghi');
+  assert.equal(shorten('😀'.repeat(9), 4), '😀…😀😀');
+});
+
+test('a diff has the changed lines and their context', () => {
+  const show = (/** @type {string} */ a, /** @type {string} */ b) => diff([...a], [...b]).map(String).join(' ');
+  assert.equal(show('abc', 'abc'), '');
+  assert.equal(show('', 'a'), 'added,a');
+  assert.equal(show('aa', 'a'), 'removed,a same,a');
+  assert.equal(show('abcd', 'xbdy'), 'removed,a added,x same,b removed,c same,d added,y');
+  assert.equal(show('1234x5678', '1234y5678'), 'skipped, same,3 same,4 removed,x added,y same,5 same,6 skipped,');
+});
+
+test('a diff that is too large to align loses no line', () => {
+  const lines = (/** @type {string} */ prefix) => Array.from({ length: 2000 }, (_, i) => prefix + i);
+  assert.deepEqual(diff(lines('a'), lines('b')),
+    [...lines('a').map((line) => ['removed', line]), ...lines('b').map((line) => ['added', line])]);
+});
