@@ -1,7 +1,7 @@
 /**
- * The subcommands of {@code bin/matriarch}; start at {@link io.matriarch.cli.Start}.
+ * The entry points and the root command of {@code bin/matriarch}. Start at {@code Start} and {@code Main}.
  *
- * <p>May use: every module but {@code compat} and {@code bench}.
+ * <p>The subpackages hold the commands with their options and terminal output.
  */
 @NullMarked
 package io.matriarch.cli;

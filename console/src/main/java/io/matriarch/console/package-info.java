@@ -1,12 +1,10 @@
 /**
- * {@code matriarch console}: a web UI and an HTTP API for an ensemble.
+ * Serves the web console and routes its HTTP API, on a server's admin port or on a port of its own.
  *
- * <p>{@link io.matriarch.console.Console} handles HTTP requests after {@link io.matriarch.console.RequestFilter} has checked them. {@link
- * io.matriarch.console.Api} gets server status from {@link io.matriarch.console.ensemble.EnsembleMonitor}, and reads znodes through a session
- * with the caller's credentials. The web page is in the resources.
+ * <p>{@code Console} handles requests after {@code RequestFilter} has checked them. {@code Api} passes each to a subpackage. The views of
+ * the page are in the resources, one script each.
  *
- * <p>Source: docs/console.md. May use: server.http, cli.contact, cli.ensemble.discovery, cli.ensemble.status, cli.explain,
- * cli.batch, ZooKeeper's client.
+ * <p>Source: docs/console.md.
  */
 @NullMarked
 package io.matriarch.console;

@@ -1,7 +1,7 @@
 /**
- * The client that the shell and the console share for ClickHouse Keeper's batch operations (docs/protocol/keeper.md).
+ * Reads and deletes many znodes at once, with ClickHouse Keeper's batch operations or with pipelined requests.
  *
- * <p>May use: {@code wire}, the ZooKeeper client.
+ * <p>Source: docs/protocol/keeper.md.
  */
 @NullMarked
 package io.matriarch.admin.batch;

@@ -1,8 +1,7 @@
 /**
- * Finds the members of an ensemble and queries each server for its state. The {@code ensemble} commands, {@code explain} and the console
- * share this package.
+ * Finds the members of an ensemble and queries each server for its state.
  *
- * <p>Sources: SURFACE-3; CLIENT-3 to CLIENT-6. May use: no other package of cli.ensemble.
+ * <p>Sources: SURFACE-3; CLIENT-3 to CLIENT-6.
  */
 @NullMarked
 package io.matriarch.admin.discovery;

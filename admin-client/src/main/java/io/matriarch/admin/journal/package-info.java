@@ -1,10 +1,10 @@
 /**
- * {@code matriarch explain}: reconstructs elections from the election journals of all servers.
+ * Reconstructs elections from the election journals of all servers, for {@code explain} and the console.
  *
- * <p>{@link io.matriarch.admin.journal.Journal} holds the entries of one server. {@link io.matriarch.admin.journal.Elections} aligns the clocks
- * of several journals and finds the elections. The other classes format one election as text, JSON or SVG.
+ * <p>{@code Journal} holds the entries of one server. {@code Elections} aligns the clocks of several journals and finds the elections.
+ * The other classes describe one election as text, JSON or SVG.
  *
- * <p>Source: docs/elections.md. May use: cli.contact, server.journal, core.port.
+ * <p>Source: docs/elections.md.
  */
 @NullMarked
 package io.matriarch.admin.journal;

@@ -1,7 +1,7 @@
 /**
- * {@code matriarch ensemble top}: ranks the clients and paths of an ensemble by load. The console shows the same data.
+ * Ranks the clients and paths of an ensemble by load, for {@code ensemble top} and the console.
  *
- * <p>Source: docs/monitoring.md. May use: cli.ensemble.discovery, server.internal.load.
+ * <p>Source: docs/monitoring.md.
  */
 @NullMarked
 package io.matriarch.admin.load;

@@ -1,7 +1,7 @@
 /**
  * A passive Zab observer for tools. It joins the leader over the quorum port and receives the tree and the committed transactions.
  *
- * <p>Sources: ZAB-4, ZAB-7 to ZAB-9, ZAB-15, ZAB-20. May use: cli.contact, cli.ensemble.discovery, wire and core.
+ * <p>Sources: ZAB-4, ZAB-7 to ZAB-9, ZAB-15, ZAB-20.
  */
 @NullMarked
 package io.matriarch.admin.observer;

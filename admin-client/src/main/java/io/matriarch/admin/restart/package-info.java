@@ -1,8 +1,7 @@
 /**
- * {@code matriarch ensemble safe-to-stop}, {@code rolling-restart} and {@code transfer-leader}: take servers out of service without losing
- * the quorum.
+ * Takes servers out of service without losing the quorum: the check whether one is safe to stop, and the rolling restart.
  *
- * <p>Source: docs/operations.md. May use: cli.ensemble.discovery.
+ * <p>Source: docs/operations.md.
  */
 @NullMarked
 package io.matriarch.admin.restart;

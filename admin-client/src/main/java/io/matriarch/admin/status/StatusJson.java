@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the content of {@link StatusText} as one JSON object. Zxids are hexadecimal strings. */
+/** Formats an ensemble's status as one JSON object. Zxids are hexadecimal strings. */
 public final class StatusJson {
     private final JsonMapper mapper = new JsonMapper();
 

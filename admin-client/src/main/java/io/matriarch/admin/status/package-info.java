@@ -1,8 +1,7 @@
 /**
- * {@code matriarch ensemble status}: derives health, warnings and a failover forecast from the state of the servers. The console shows the
- * same data.
+ * Derives health, warnings and a failover forecast from the state of the servers, for {@code ensemble status} and the console.
  *
- * <p>Source: SURFACE-3. May use: cli.ensemble.discovery, cli.ensemble.restart.
+ * <p>Source: SURFACE-3.
  */
 @NullMarked
 package io.matriarch.admin.status;

@@ -8,7 +8,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** A position in a history as an operator gives it: a zxid, a time or {@code latest}. {@link MomentParser} reads it. */
+/** A position in a history as an operator gives it: a zxid, a time or {@code latest}. */
 public sealed interface Moment {
     /** The transaction with this zxid. */
     record AtZxid(Zxid zxid) implements Moment {}

@@ -1,8 +1,7 @@
 /**
- * Read-only access to the past states of a database, in a backup or in a server's data directory. Start at {@link
- * io.matriarch.backup.archive.Archive}.
+ * Reads and replays the past states of a database, in a backup or in a server's data directory. Start at {@code Archive}.
  *
- * <p>Source: DISK-2, DISK-3, DISK-5, DISK-7, DISK-9. May use: wire, core, storage, server, picocli, Jackson.
+ * <p>Source: DISK-2, DISK-3, DISK-5, DISK-7, DISK-9.
  */
 @NullMarked
 package io.matriarch.backup.archive;

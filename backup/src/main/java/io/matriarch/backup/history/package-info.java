@@ -1,8 +1,9 @@
 /**
- * {@code matriarch history}: lists the changes to a subtree from a backup or a data directory. It holds one tree and the session records in
- * memory, and reads the log twice: for the summary, and to print each change.
+ * Finds the changes to a subtree in a backup or a data directory, and the clients that made them. Start at {@code HistoryListing}.
  *
- * <p>Source: docs/backup.md. May use: wire, core, server, cli.archive, cli.contact, cli.subtree, cli.terminal, picocli, Jackson, java-diff-utils.
+ * <p>It holds one tree and the session records in memory, and reads the log twice: for the summary, and to report each change.
+ *
+ * <p>Source: docs/backup.md.
  */
 @NullMarked
 package io.matriarch.backup.history;

@@ -1,7 +1,7 @@
 /**
- * {@code matriarch recover}: makes one survivor a working ensemble after the permanent loss of a majority.
+ * Makes one survivor a working ensemble after the permanent loss of a majority. Start at {@code QuorumRecovery}.
  *
- * <p>Source: docs/disaster-recovery.md, ZAB-20. May use: cli.archive, cli.contact, cli.ensemble.discovery, cli.terminal.
+ * <p>Source: docs/disaster-recovery.md, ZAB-20.
  */
 @NullMarked
 package io.matriarch.backup.recover;

@@ -3,8 +3,6 @@
  *
  * <p>{@code SubtreeReader} and {@code SubtreeWriter} handle the JSON file of docs/shell.md, one znode at a time. {@code SubtreePlanner}
  * compares any source with a running ensemble, and {@code PlanExecutor} writes the difference through client requests.
- *
- * <p>May use: the ZooKeeper client, Jackson.
  */
 @NullMarked
 package io.matriarch.backup.subtree;

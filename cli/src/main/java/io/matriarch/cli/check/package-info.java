@@ -2,7 +2,7 @@
  * Implements {@code server --check}, which explains how a server would interpret a zoo.cfg without starting it. It also tests the
  * limits and refusals in docs/compatibility.md.
  *
- * <p>May use: wire, core, storage, server, cli.contact, cli.terminal.
+ * <p>May use: wire, core, storage, server, admin.connection, cli.contact, cli.terminal.
  */
 @NullMarked
 package io.matriarch.cli.check;

@@ -1,8 +1,4 @@
-/**
- * Connections from commands to servers: addresses, sockets, TLS, credentials, four-letter words, and the related options.
- *
- * <p>Source: SURFACE-3. May use: cli.option, the candidate library, ZooKeeper's client and picocli.
- */
+/** The options with which commands connect to servers, and the socket files at which they listen. */
 @NullMarked
 package io.matriarch.cli.contact;
 

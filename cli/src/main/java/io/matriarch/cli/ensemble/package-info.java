@@ -1,9 +1,4 @@
-/**
- * {@code matriarch ensemble}: inspects and operates a running ensemble of Matriarch servers, ZooKeeper servers or both. The subcommands
- * are in the subpackages. They use blocking sockets, because only one command runs at a time.
- *
- * <p>Source: SURFACE-3. May use: its subpackages.
- */
+/** The options and the output of the {@code matriarch ensemble} commands, which run the admin client. */
 @NullMarked
 package io.matriarch.cli.ensemble;
 

@@ -1,7 +1,7 @@
 /**
  * The command-line conventions that all commands share: durations, parser settings and the locale.
  *
- * <p>May use: picocli only, because the bench module uses this package without the other dependencies of cli.
+ * <p>May use: picocli and wire only, because the bench module uses this package without the other dependencies of cli.
  */
 @NullMarked
 package io.matriarch.cli.option;

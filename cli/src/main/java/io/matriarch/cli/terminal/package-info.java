@@ -1,4 +1,4 @@
-/** Shared code for commands that print to a terminal. May use: the JDK. */
+/** Terminal output that the commands share: colors, tables, the line width, progress and the notice after an interrupt. */
 @NullMarked
 package io.matriarch.cli.terminal;
 

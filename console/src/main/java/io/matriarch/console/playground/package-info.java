@@ -1,0 +1,5 @@
+/** Runs the simulations of the playground view. */
+@NullMarked
+package io.matriarch.console.playground;
+
+import org.jspecify.annotations.NullMarked;
