@@ -3,6 +3,8 @@
 # extension, ZOO_MY_ID=ordinal uses the number at the end of the hostname plus 1, for StatefulSet pods (NAME-0, NAME-1, ...). Hooks
 # in /docker-entrypoint.d run first: *.envsh files are sourced, so they can set variables, and *.sh files are executed.
 set -e
+# PID 1 of a container ignores signals for which it has no handler.
+[ $$ != 1 ] || trap 'exit 143' TERM INT
 
 say() { echo "docker-entrypoint.sh: $*" >&2; }
 fail() {

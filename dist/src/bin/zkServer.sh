@@ -1,5 +1,8 @@
 #!/bin/sh
 # Starts, stops and queries a server. Arguments, variables and output are compatible with ZooKeeper's zkServer.sh.
+
+# PID 1 of a container ignores signals for which it has no handler.
+[ $$ != 1 ] || trap 'exit 143' TERM INT
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 
