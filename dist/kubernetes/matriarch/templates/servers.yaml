@@ -35,7 +35,8 @@ spec:
     spec:
       {{- include "podSettings" . | nindent 6 }}
       # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
-      terminationGracePeriodSeconds: {{ add $stopTimeout 30 }}
+      {{- /* An idle pod has nothing to finish, and would wait this long if it missed a SIGTERM while it started. */}}
+      terminationGracePeriodSeconds: {{ if .Values.maintenance }}1{{ else }}{{ add $stopTimeout 30 }}{{ end }}
       {{- with .Values.topologySpreadConstraints }}
       topologySpreadConstraints:
         {{- range . }}

@@ -112,7 +112,14 @@ class ReleaseTest(unittest.TestCase):
 
     def keep_down(self, pod):
         """Deletes a pod, which cannot be scheduled again until the nodes are uncordoned."""
-        sh(f"kubectl cordon {' '.join(NAMES)}; kubectl delete pod {pod}")
+        sh(f"kubectl cordon {' '.join(NAMES)}")
+        self.delete(pod)
+
+    def delete(self, pods, options=""):
+        """Waits by UID, because kubectl can mistake a pod's replacement for the pod."""
+        old = {self.identities()[pod] for pod in pods.split()}
+        sh(f"kubectl delete pod {pods} --wait=false {options}")
+        wait_for(f"{pods} to be gone", lambda: not old & set(self.identities().values()))
 
     def uncordon(self):
         sh(f"kubectl uncordon {' '.join(NAMES)}")

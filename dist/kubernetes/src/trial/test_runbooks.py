@@ -32,7 +32,7 @@ class RunbookTest(ReleaseTest):
         self.make_leader(0)
         self.expects_outage = True
         self.keep_down("zk-1")
-        sh("kubectl delete pod zk-2 --now")
+        self.delete("zk-2", "--now")
         self.follow_after_loss("Lost quorum")
 
     def test_all_disks_lost(self):
@@ -43,7 +43,8 @@ class RunbookTest(ReleaseTest):
         logs = "kubectl exec zk-backup-0 -- sh -c 'cat /backup/data/*/log.* | tr -cd [:print:]'"
         wait_for("the last write in the backup", lambda: last in sh(logs))
         self.expects_outage = True
-        sh("kubectl delete pvc data-zk-0 data-zk-1 data-zk-2 --wait=false; kubectl delete pod zk-0 zk-1 zk-2 --now")
+        sh("kubectl delete pvc data-zk-0 data-zk-1 data-zk-2 --wait=false")
+        self.delete("zk-0 zk-1 zk-2", "--now")
         wait_for("the backup to refuse the empty ensemble", lambda: self.nodes.pod("zk-backup-0").restarts)
         self.follow_after_loss("All disks lost")
 
