@@ -2,7 +2,7 @@ package io.matriarch.cli.check;
 
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.server.DryStart;
-import io.matriarch.server.config.ConfigKeys;
+import io.matriarch.server.config.AdminKeys;
 import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.DiskReserve;
@@ -79,7 +79,7 @@ final class LimitChecks {
                 config.admin().isEnabled() && config.admin().enforcesClientAccess() ? adminAccess() : PASS;
             case ADMIN_REQUESTS -> adminListings();
             case RESTORE_SPACE ->
-                config.admin().isEnabled() && config.get(ConfigKeys.ADMIN_RESTORE) ? restoreSpace() : PASS;
+                config.admin().isEnabled() && config.get(AdminKeys.ADMIN_RESTORE) ? restoreSpace() : PASS;
             case PEER_RELEASE -> config.isStandalone() ? PASS : peerReleases();
             case PEER_CONNECTIONS -> peerConnections();
             case LEADER_TIMEOUT ->

@@ -11,8 +11,8 @@ import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.client.ClientPort;
-import io.matriarch.server.config.ConfigKeys;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.ZnodeKeys;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -40,7 +40,7 @@ final class MemoryChecks {
     }
 
     private MemoryBudget budgetOf(long heapBytes) {
-        return MemoryBudget.of(heapBytes, config.get(ConfigKeys.TREE_HEAP_PERCENT));
+        return MemoryBudget.of(heapBytes, config.get(ZnodeKeys.TREE_HEAP_PERCENT));
     }
 
     /** Returns the ledger of a server that has loaded the tree and has no clients yet. */

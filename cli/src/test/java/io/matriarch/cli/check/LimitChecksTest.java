@@ -14,9 +14,9 @@ import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
-import io.matriarch.server.config.ConfigKeys;
 import io.matriarch.server.config.Restriction;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.ZnodeKeys;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotExport;
@@ -409,7 +409,7 @@ class LimitChecksTest {
         return ServerConfig.builder()
                 .dataDir(data.getParent())
                 .clientAddress("127.0.0.1", 0)
-                .memory(MemoryBudget.of(heapBytes, ServerConfig.load(zooCfg()).get(ConfigKeys.TREE_HEAP_PERCENT)));
+                .memory(MemoryBudget.of(heapBytes, ServerConfig.load(zooCfg()).get(ZnodeKeys.TREE_HEAP_PERCENT)));
     }
 
     private interface ClientAction {

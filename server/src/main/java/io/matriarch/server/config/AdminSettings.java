@@ -30,22 +30,14 @@ public record AdminSettings(
         boolean isForwardedTrusted,
         boolean enforcesClientAccess) {
     /** Compat: ZooKeeper's default, which existing probes and scripts use. */
-    public static final int DEFAULT_PORT = ConfigKeys.DEFAULT_ADMIN_PORT;
+    public static final int DEFAULT_PORT = 8080;
 
-    static final int DEFAULT_IDLE_MILLIS = ConfigKeys.ADMIN_IDLE_TIMEOUT.defaultValue();
-    static final String DEFAULT_URL = ConfigKeys.ADMIN_URL.defaultValue();
+    static final int DEFAULT_IDLE_MILLIS = AdminKeys.ADMIN_IDLE_TIMEOUT.defaultValue();
+    static final String DEFAULT_URL = AdminKeys.ADMIN_URL.defaultValue();
 
     /** No admin port. This is the default for an embedded server, whose application decides which ports to open. */
     public static final AdminSettings NONE = new AdminSettings(
-            false,
-            ConfigKeys.ANY_HOST,
-            DEFAULT_PORT,
-            false,
-            DEFAULT_URL,
-            DEFAULT_IDLE_MILLIS,
-            null,
-            Limits.DEFAULT,
-            false);
+            false, HostName.ANY, DEFAULT_PORT, false, DEFAULT_URL, DEFAULT_IDLE_MILLIS, null, Limits.DEFAULT, false);
 
     /** Creates settings that limit callers to what the client port would give them. */
     public AdminSettings(
@@ -82,7 +74,7 @@ public record AdminSettings(
      * @param intervalMillis the minimum time between two restores; for snapshots it is one thousandth of this
      */
     public record Limits(boolean isSnapshotAllowed, boolean isRestoreAllowed, int intervalMillis) {
-        static final Limits DEFAULT = new Limits(true, true, ConfigKeys.ADMIN_RATE_LIMIT.defaultValue());
+        static final Limits DEFAULT = new Limits(true, true, AdminKeys.ADMIN_RATE_LIMIT.defaultValue());
     }
 
     /**

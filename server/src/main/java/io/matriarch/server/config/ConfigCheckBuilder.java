@@ -14,18 +14,17 @@ import org.jspecify.annotations.Nullable;
 final class ConfigCheckBuilder {
     /** Keys that are reported even when unset, because their defaults can surprise operators. */
     private static final List<Key<?>> WORTH_KNOWING = List.of(
-            ConfigKeys.DATA_LOG_DIR,
-            ConfigKeys.TICK_TIME,
-            ConfigKeys.MAX_CLIENT_CONNECTIONS,
-            ConfigKeys.MAX_SESSION_TIMEOUT,
-            ConfigKeys.PURGE_INTERVAL,
-            ConfigKeys.FOUR_LETTER_WORDS,
-            ConfigKeys.ADMIN_PORT,
-            ConfigKeys.JUTE_MAX_BUFFER);
+            DataKeys.DATA_LOG_DIR,
+            EnsembleKeys.TICK_TIME,
+            ClientKeys.MAX_CLIENT_CONNECTIONS,
+            ClientKeys.MAX_SESSION_TIMEOUT,
+            DataKeys.PURGE_INTERVAL,
+            ClientKeys.FOUR_LETTER_WORDS,
+            AdminKeys.ADMIN_PORT,
+            ZnodeKeys.JUTE_MAX_BUFFER);
 
     private final Settings settings;
     private final ServerConfig config;
-    private final KeyEffects effects;
     private final Collection<String> options;
     private final List<String> problems;
     private final List<String> warnings;
@@ -38,7 +37,6 @@ final class ConfigCheckBuilder {
     ConfigCheckBuilder(Settings settings, ServerConfig config, Collection<String> options) {
         this.settings = settings;
         this.config = config;
-        this.effects = new KeyEffects(config);
         this.options = options;
         this.problems = new ArrayList<>(settings.orderedProblems());
         this.warnings = new ArrayList<>(settings.warnings());
@@ -96,7 +94,7 @@ final class ConfigCheckBuilder {
         } else if (!isRead) {
             meaning = "matches the server's built-in behavior";
         } else {
-            meaning = effects.of(key);
+            meaning = ConfigKeys.effectOf(key, config);
         }
         return new ConfigLine(
                 setting.file(), setting.line(), key, Secrets.shown(key, setting.value()), effect, meaning);
@@ -125,7 +123,7 @@ final class ConfigCheckBuilder {
             meaning = warning;
         } else if (settings.isUsed(name) || isUnprefixedOption(name)) {
             effect = Effect.USED;
-            meaning = effects.of(key.isEmpty() ? name : key);
+            meaning = ConfigKeys.effectOf(key.isEmpty() ? name : key, config);
         } else if (ConfigKeys.isSupported(key)) {
             effect = Effect.IGNORED;
             meaning = "is ignored: the key is read only from the file, or belongs to a disabled feature";
@@ -143,7 +141,7 @@ final class ConfigCheckBuilder {
                     || settings.isUsed(Settings.PREFIX + name)
                     || (isUnprefixedOption(name) && settings.systemProperty(name) != null);
             if (!isSet) {
-                defaults.add(new ConfigLine(null, 0, name, "", Effect.DEFAULT, effects.of(name)));
+                defaults.add(new ConfigLine(null, 0, name, "", Effect.DEFAULT, ConfigKeys.effectOf(name, config)));
             }
         }
         return defaults;
@@ -153,7 +151,7 @@ final class ConfigCheckBuilder {
     private static boolean isUnprefixedOption(String name) {
         Key<?> key = ConfigKeys.find(name);
         return key != null
-                && key.isExplained()
+                && key.hasTemplate()
                 && (key.source() == Key.Source.JVM_OPTION || key.source() == Key.Source.ANY);
     }
 

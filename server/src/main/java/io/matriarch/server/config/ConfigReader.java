@@ -1,35 +1,25 @@
 package io.matriarch.server.config;
 
-import io.matriarch.core.database.MemoryBudget;
-import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.ZnodeConfig;
-import io.matriarch.core.zab.ReplicationConfig;
-import java.nio.file.Files;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a complete configuration. It parses the files and the settings, combines related settings into objects, and then validates them
- * against each other. It continues after an error so that all errors are reported together.
+ * Reads a complete configuration: it loads the files, evaluates the declarations subject by subject, and validates the result. It continues
+ * after an error so that all errors are reported together. The order of evaluation is the order of the warnings.
  */
 final class ConfigReader {
 
-    /** Compat: with TTLs enabled, the top byte of a session id must differ from the TTL marker, 0xff (ZAB-6.5). */
-    private static final int MAX_SID_WITH_TTL = 254;
-
-    /** ZooKeeper's built-in audit loggers, whose behavior Matriarch implements itself. */
-    private static final Set<String> ZOOKEEPER_LOGGERS =
-            Set.of("org.apache.zookeeper.audit.Slf4jAuditLogger", "org.apache.zookeeper.audit.Log4jAuditLogger");
-
     private final Settings settings;
     private final LocalHosts hosts;
-    private final ConfigValues values;
+    private final ServerConfig.Builder builder;
     private Collection<String> options = List.of();
     private @Nullable String serverFlags;
 
@@ -62,7 +52,7 @@ final class ConfigReader {
      */
     ConfigReader(Path zooCfg, UnaryOperator<String> systemProperties, LocalHosts hosts) {
         this.settings = new Settings(zooCfg, systemProperties);
-        this.values = new ConfigValues(settings.parsed());
+        this.builder = new ServerConfig.Builder(settings.parsed());
         this.hosts = hosts;
     }
 
@@ -89,16 +79,14 @@ final class ConfigReader {
         if (!settings.problems().isEmpty()) {
             throw refusal();
         }
-        values.warnings.addAll(settings.warnings());
-        return new ServerConfig(values);
+        return snapshot();
     }
 
     /** Reads the configuration like {@link #read}, but returns a report for each line instead of throwing. */
     ConfigCheck check() {
         readAll();
-        values.warnings.addAll(settings.warnings());
         int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
-        return new ConfigCheckBuilder(settings, new ServerConfig(values), options).check(exitCode);
+        return new ConfigCheckBuilder(settings, snapshot(), options).check(exitCode);
     }
 
     /** Like {@link #check()}, and also reports the errors of each restriction by its ID. */
@@ -113,137 +101,138 @@ final class ConfigReader {
                 settings.file().toString(), settings.orderedProblems(), settings.isOnlyDirectories());
     }
 
+    /** Returns the configuration that has been read so far, which can be invalid. */
+    private ServerConfig snapshot() {
+        return new ServerConfig(builder, settings.warnings());
+    }
+
     private void readAll() {
-        if (!new FilesReader(settings).read(values)) {
+        ConfigFiles files = new ConfigFiles(settings);
+        if (!files.read()) {
             return;
         }
+        Path file = settings.file().toAbsolutePath().normalize();
+        builder.source(file, files.version());
+        checkOptions();
+
+        boolean isDataDirRefused = settings.get(DataKeys.DATA_DIR).isEmpty()
+                && !settings.problems().isEmpty();
+        readData();
+        HostPort clientAddress = ClientKeys.address(settings, ClientKeys.CLIENT_PORT, ClientKeys.CLIENT_ADDRESS);
+        ClientTlsSettings clientTls = readClientTls();
+        readSessions();
+        LocalMember own =
+                new LocalMember(settings, hosts, clientAddress, clientTls == null ? null : clientTls.address());
+        Membership membership = readEnsemble(own);
+        readZnodesAndAccess(own.id(), clientTls != null);
+        EnsembleKeys.checkReconfig(settings, membership, file.getParent());
+        builder.observers(ObserverKeys.observers(settings));
+        builder.admin(AdminKeys.admin(settings));
+        builder.metrics(MetricsKeys.metrics(settings));
+        builder.floods(ThrottlingKeys.floods(settings));
+        AuditKeys.checkLogger(settings);
+        builder.leadership(new LeadershipSettings(
+                NetworkKeys.heartbeat(settings),
+                EnsembleKeys.standing(settings),
+                settings.parsed(NetworkKeys.ELECTION_ALGORITHM)));
+        readRemaining();
+
+        ServerConfig config = snapshot();
+        ConfigRules.check(config, isDataDirRefused, settings);
+        int first = settings.problems().size();
+        new NearMisses(settings, config).check(options);
+        settings.attribute(Restriction.IGNORED_SECURITY, first);
+    }
+
+    private void checkOptions() {
         settings.addOptions(options);
         options.stream().sorted().forEach(settings::checkOption);
         int first = settings.problems().size();
         new UnreadJvmFlags(settings).check(serverFlags);
         settings.attribute(Restriction.IGNORED_SECURITY, first);
-        readStorage();
-        readReplication();
-        new ClientReader(settings, values).read();
-        new EnsembleReader(settings, values, hosts).read();
-        readZnodes();
-        first = settings.problems().size();
-        new AuthenticationReader(settings, values).read();
+    }
+
+    private void readData() {
+        settings.parse(DataKeys.DATA_LOG_DIR, DataKeys.SNAP_COUNT, DataKeys.PRE_ALLOC_SIZE, DataKeys.FORCE_SYNC);
+        builder.preAllocBytes(1024L * settings.parsed(DataKeys.PRE_ALLOC_SIZE));
+        builder.storage(DataKeys.storage(settings));
+        DataKeys.checkAutocreate(settings);
+        builder.replication(SyncKeys.replication(settings));
+    }
+
+    private @Nullable ClientTlsSettings readClientTls() {
+        HostPort secure = ClientTlsKeys.secureAddress(settings);
+        int first = settings.problems().size();
+        ClientTlsSettings tls = ClientTlsKeys.tls(settings, secure);
         settings.attribute(Restriction.SECURITY_SETUP, first);
-        readReconfig();
-        values.observers = ObserverSettings.read(settings);
-        values.admin = new AdminReader(settings).read();
-        values.metrics = MetricsSettings.read(settings);
-        values.floods = FloodSettings.read(settings);
-        checkAuditLogger();
-        values.leadership = LeadershipSettings.read(settings, values.leadership.algorithm());
-        readRemaining();
-        ConfigRules.check(values, settings);
-        first = settings.problems().size();
-        new NearMisses(settings, values).check(options);
-        settings.attribute(Restriction.IGNORED_SECURITY, first);
+        builder.clientTls(tls);
+        return tls;
+    }
+
+    private void readSessions() {
+        settings.parse(
+                ClientKeys.LISTEN_BACKLOG,
+                ClientKeys.MAX_CLIENT_CONNECTIONS,
+                ClientKeys.MAX_CONNECTIONS,
+                ClientKeys.MIN_SESSION_TIMEOUT,
+                ClientKeys.MAX_SESSION_TIMEOUT);
+        builder.sessionRules(ClientKeys.sessionRules(settings));
+        settings.parse(ClientKeys.FOUR_LETTER_WORDS, ZnodeKeys.JUTE_MAX_BUFFER);
+    }
+
+    private Membership readEnsemble(LocalMember own) {
+        settings.parse(
+                NetworkKeys.BIND_RETRIES,
+                NetworkKeys.CONNECT_TIMEOUT,
+                NetworkKeys.OPENING_TIMEOUT,
+                EnsembleKeys.TICK_TIME,
+                NetworkKeys.LISTEN_ON_ALL,
+                NetworkKeys.ELECTION_ALGORITHM);
+        Membership membership = new Membership(settings, own);
+        builder.membership(membership, own);
+        if (membership.isEnsemble()) {
+            int first = settings.problems().size();
+            builder.quorumTls(QuorumTlsKeys.tls(settings));
+            builder.quorumSasl(QuorumSaslKeys.sasl(settings));
+            settings.attribute(Restriction.SECURITY_SETUP, first);
+        } else {
+            warnOfUnusedQuorumSecurity();
+        }
+        return membership;
+    }
+
+    /** Compat: a standalone server needs neither quorum key stores nor quorum JAAS sections. */
+    private void warnOfUnusedQuorumSecurity() {
+        for (Key<?> key : ConfigKeys.protective()) {
+            if (key.feature() == Key.Feature.ENSEMBLE
+                    && !settings.textOr(key.name(), "false").strip().equalsIgnoreCase("false")) {
+                settings.warn(key, "has no effect on a standalone server, which has no connections to other servers");
+            }
+        }
+    }
+
+    private void readZnodesAndAccess(ServerId self, boolean hasClientTls) {
+        ZnodeConfig znodes = ZnodeKeys.znodes(settings);
+        builder.memory(ZnodeKeys.memory(settings));
+        ZnodeKeys.checkServerId(settings, self);
+        int first = settings.problems().size();
+        ClientSasl sasl = ClientSaslKeys.sasl(settings);
+        AuthProviders providers = new AuthProviders(settings, hasClientTls);
+        builder.access(AuthenticationKeys.access(settings, providers, sasl));
+        settings.attribute(Restriction.SECURITY_SETUP, first);
+        builder.superDigest(AuthenticationKeys.superDigest(settings));
+        builder.znodes(znodes.withSchemes(providers.schemes()));
     }
 
     /** Parses the settings that need no code beyond their declaration. */
     private void readRemaining() {
+        ServerConfig config = snapshot();
         for (Key<?> key : ConfigKeys.all()) {
             if (!key.isConditional()
-                    && values.uses(key.feature())
+                    && config.uses(key.feature())
                     && !settings.parsed().containsKey(key)) {
                 settings.get(key);
             }
-        }
-    }
-
-    private void readStorage() {
-        PathSettingReader paths = new PathSettingReader(settings);
-        values.dataDir = paths.read(ConfigKeys.DATA_DIR);
-        values.isDataDirRefused = values.dataDir == null && !settings.problems().isEmpty();
-        values.dataLogDir = paths.read(ConfigKeys.DATA_LOG_DIR);
-        settings.parse(ConfigKeys.SNAP_COUNT, ConfigKeys.PRE_ALLOC_SIZE, ConfigKeys.FORCE_SYNC);
-        values.preAllocBytes = 1024L * values.get(ConfigKeys.PRE_ALLOC_SIZE);
-        values.storage = StorageConfig.read(settings);
-        if (!settings.get(ConfigKeys.CREATE_DIRECTORIES)) {
-            requireVersioned(ConfigKeys.DATA_DIR, values.dataDir);
-            requireVersioned(ConfigKeys.DATA_LOG_DIR, values.dataLogDir);
-        }
-    }
-
-    private void requireVersioned(Key<?> key, @Nullable Path dir) {
-        if (dir != null && !Files.exists(dir.resolve(DirectoryRules.VERSIONED))) {
-            settings.addDirectory(
-                    key,
-                    dir.resolve(DirectoryRules.VERSIONED)
-                            + " does not exist and datadir.autocreate=false; create it if this is a new server, or"
-                            + " mount its disk");
-        }
-    }
-
-    private void readReplication() {
-        ReplicationConfig usual = ReplicationConfig.DEFAULT;
-        values.replication = new ReplicationConfig(
-                settings.get(ConfigKeys.TREE_DIGESTS),
-                settings.get(ConfigKeys.COMMIT_LOG_COUNT),
-                settings.get(ConfigKeys.SNAPSHOT_SIZE_FACTOR),
-                usual.maxTxnBytes(),
-                usual.pieceBytes(),
-                usual.rollOverAt(),
-                usual.lastCounter());
-        int lastCounter = settings.get(ConfigKeys.LAST_COUNTER);
-        if (lastCounter > 0) {
-            values.replication = values.replication.withLastCounter(lastCounter);
-        }
-    }
-
-    private void readZnodes() {
-        values.znodes = ZnodeConfig.DEFAULT
-                .withAclChecks(settings.get(ConfigKeys.SKIP_ACL) ? AclChecks.SKIPPED : AclChecks.ENFORCED)
-                .withTtl(settings.get(ConfigKeys.TTL_ZNODES))
-                .withKeeper(settings.get(ConfigKeys.KEEPER))
-                .withQuotas(settings.get(ConfigKeys.ENFORCE_QUOTA))
-                .withRemoval(new ZnodeConfig.Removal(
-                        settings.get(ConfigKeys.EXPIRY_INTERVAL),
-                        settings.get(ConfigKeys.EXPIRY_RATE),
-                        settings.get(ConfigKeys.EXPIRY_NEVER_USED)));
-        values.memory = MemoryBudget.of(values.memory.heapBytes(), settings.get(ConfigKeys.TREE_HEAP_PERCENT));
-        if (values.znodes.grantsTtl() && values.self.value() > MAX_SID_WITH_TTL) {
-            settings.add(
-                    ConfigKeys.TTL_ZNODES,
-                    "server ids must be at most " + MAX_SID_WITH_TTL + " when TTL znodes are enabled");
-        }
-    }
-
-    private void readReconfig() {
-        boolean isEnabled = settings.get(ConfigKeys.RECONFIG);
-        values.configFile = settings.file().toAbsolutePath().normalize();
-        String digest = settings.get(ConfigKeys.SUPER_DIGEST);
-        if (!digest.isEmpty()) {
-            if (!digest.matches("[^:]+:[^:]+")) {
-                settings.warn(
-                        ConfigKeys.SUPER_DIGEST,
-                        "matches no client; it must have the form user:hash, with the hash as in a digest ACL");
-            } else {
-                values.superDigest = digest;
-            }
-        }
-        Path directory = values.configFile.getParent();
-        if (isEnabled && !values.members.isEmpty() && directory != null && !Files.isWritable(directory)) {
-            settings.refuse(
-                    Restriction.RECONFIG_DIRECTORY,
-                    ConfigKeys.RECONFIG,
-                    "membership changes are saved in " + directory
-                            + ", which is not writable by this process; change its owner to the user that runs the server");
-        }
-    }
-
-    private void checkAuditLogger() {
-        String logger = settings.get(ConfigKeys.AUDIT_LOGGER);
-        if (settings.get(ConfigKeys.AUDIT) && !logger.isEmpty() && !ZOOKEEPER_LOGGERS.contains(logger)) {
-            settings.refuse(
-                    Restriction.PLUGIN,
-                    ConfigKeys.AUDIT_LOGGER,
-                    "Matriarch cannot load audit loggers written for ZooKeeper, so nothing would be recorded; remove"
-                            + " this key and configure an appender for the audit log in logback.xml");
         }
     }
 }

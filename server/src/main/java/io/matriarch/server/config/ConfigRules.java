@@ -16,51 +16,57 @@ final class ConfigRules {
     private ConfigRules() {}
 
     /**
-     * Validates {@code values}.
+     * Validates {@code config}.
      *
      * @throws ConfigException listing every invalid value
      */
-    static void require(ConfigValues values) {
+    static void require(ServerConfig config) {
         List<String> problems = new ArrayList<>();
-        check(values, (key, text) -> problems.add(key + ": " + text));
+        check(config, false, (key, text) -> problems.add(key + ": " + text));
         if (!problems.isEmpty()) {
             throw new ConfigException("This configuration", problems, false);
         }
     }
 
-    static void check(ConfigValues values, ConfigErrorSink complaints) {
-        new DirectoryRules(complaints, DirectoryRules::isUsable).check(values);
-        checkNumbers(values, complaints);
-        checkSessionTimeouts(values, complaints);
-        checkMembers(values, complaints);
-        ElectionRules.check(values, complaints);
-        new PortRules(values, complaints).check();
-        for (String word : values.fourLetterWords) {
+    /** With {@code isDataDirRefused}, dataDir is absent after an earlier error, and the directories are not checked. */
+    static void check(ServerConfig config, boolean isDataDirRefused, ConfigErrorSink complaints) {
+        if (!isDataDirRefused) {
+            new DirectoryRules(complaints, DirectoryRules::isUsable)
+                    .check(
+                            config.get(DataKeys.DATA_DIR).orElse(null),
+                            config.get(DataKeys.DATA_LOG_DIR).orElse(null));
+        }
+        checkNumbers(config, complaints);
+        checkSessionTimeouts(config, complaints);
+        checkMembers(config, complaints);
+        ElectionRules.check(config, complaints);
+        new PortRules(config, complaints).check();
+        for (String word : config.fourLetterWords()) {
             if (!word.equals("*") && word.length() != 4) {
                 complaints.add(
-                        ConfigKeys.FOUR_LETTER_WORDS,
+                        ClientKeys.FOUR_LETTER_WORDS,
                         "'" + word + "' is not a four-letter word; use * to allow" + " all");
             }
         }
     }
 
-    private static void checkNumbers(ConfigValues values, ConfigErrorSink complaints) {
-        if (isTickValid(values) && !values.members.isEmpty()) {
-            checkTicks(ConfigKeys.INIT_LIMIT, values, complaints);
-            checkTicks(ConfigKeys.SYNC_LIMIT, values, complaints);
+    private static void checkNumbers(ServerConfig config, ConfigErrorSink complaints) {
+        if (isTickValid(config) && !config.isStandalone()) {
+            checkTicks(EnsembleKeys.INIT_LIMIT, config, complaints);
+            checkTicks(EnsembleKeys.SYNC_LIMIT, config, complaints);
         }
         for (Key<?> key : ConfigKeys.all()) {
-            String error = key.validate(values.get(key));
+            String error = key.validate(config.get(key));
             if (error != null) {
                 complaints.add(key, error);
             }
         }
-        checkPort(ConfigKeys.CLIENT_PORT, values.clientAddress, complaints);
-        checkPort(ConfigKeys.SECURE_PORT, values.secureClientAddress(), complaints);
+        checkPort(ClientKeys.CLIENT_PORT, config.clientAddress().orElse(null), complaints);
+        checkPort(ClientTlsKeys.SECURE_PORT, config.secureClientAddress(), complaints);
     }
 
-    private static boolean isTickValid(ConfigValues values) {
-        return ConfigKeys.TICK_TIME.rangeError(values.get(ConfigKeys.TICK_TIME)) == null;
+    private static boolean isTickValid(ServerConfig config) {
+        return EnsembleKeys.TICK_TIME.rangeError(config.get(EnsembleKeys.TICK_TIME)) == null;
     }
 
     private static void checkPort(Key<Integer> key, @Nullable HostPort address, ConfigErrorSink complaints) {
@@ -70,35 +76,35 @@ final class ConfigRules {
         }
     }
 
-    private static void checkTicks(Key<Integer> key, ConfigValues values, ConfigErrorSink complaints) {
-        int ticks = values.get(key);
-        int tickMillis = values.get(ConfigKeys.TICK_TIME);
+    private static void checkTicks(Key<Integer> key, ServerConfig config, ConfigErrorSink complaints) {
+        int ticks = config.get(key);
+        int tickMillis = config.get(EnsembleKeys.TICK_TIME);
         int most = Integer.MAX_VALUE / tickMillis;
         if (ticks < 1 || ticks > most) {
             complaints.add(key, "must be from 1 to " + most + ", in ticks of " + tickMillis + " ms");
         }
     }
 
-    private static void checkSessionTimeouts(ConfigValues values, ConfigErrorSink complaints) {
-        if (!isTickValid(values)) {
+    private static void checkSessionTimeouts(ServerConfig config, ConfigErrorSink complaints) {
+        if (!isTickValid(config)) {
             return;
         }
         for (int given :
-                new int[] {values.get(ConfigKeys.MIN_SESSION_TIMEOUT), values.get(ConfigKeys.MAX_SESSION_TIMEOUT)}) {
+                new int[] {config.get(ClientKeys.MIN_SESSION_TIMEOUT), config.get(ClientKeys.MAX_SESSION_TIMEOUT)}) {
             if (given == 0 || given < -1) {
-                Key<?> key = given == values.get(ConfigKeys.MIN_SESSION_TIMEOUT)
-                        ? ConfigKeys.MIN_SESSION_TIMEOUT
-                        : ConfigKeys.MAX_SESSION_TIMEOUT;
+                Key<?> key = given == config.get(ClientKeys.MIN_SESSION_TIMEOUT)
+                        ? ClientKeys.MIN_SESSION_TIMEOUT
+                        : ClientKeys.MAX_SESSION_TIMEOUT;
                 complaints.add(key, "must be at least 1 ms, or -1 for the default");
                 return;
             }
         }
-        int min = values.grantedMillis(values.get(ConfigKeys.MIN_SESSION_TIMEOUT), 2);
-        int max = values.grantedMillis(values.get(ConfigKeys.MAX_SESSION_TIMEOUT), 20);
+        int min = config.minSessionTimeoutMillis();
+        int max = config.maxSessionTimeoutMillis();
         if (max < min) {
-            Key<?> key = values.get(ConfigKeys.MAX_SESSION_TIMEOUT) >= 0
-                    ? ConfigKeys.MAX_SESSION_TIMEOUT
-                    : ConfigKeys.MIN_SESSION_TIMEOUT;
+            Key<?> key = config.get(ClientKeys.MAX_SESSION_TIMEOUT) >= 0
+                    ? ClientKeys.MAX_SESSION_TIMEOUT
+                    : ClientKeys.MIN_SESSION_TIMEOUT;
             complaints.add(
                     key,
                     "maxSessionTimeout is " + max + " ms and must not be less than minSessionTimeout, " + min
@@ -106,13 +112,13 @@ final class ConfigRules {
         }
     }
 
-    private static void checkMembers(ConfigValues values, ConfigErrorSink complaints) {
-        if (values.members.isEmpty()) {
+    private static void checkMembers(ServerConfig config, ConfigErrorSink complaints) {
+        if (config.isStandalone()) {
             return;
         }
         Set<ServerId> sids = new HashSet<>();
         boolean hasParticipant = false;
-        for (MemberConfig member : values.members) {
+        for (MemberConfig member : config.membersAsListed()) {
             String key = "server." + member.sid();
             hasParticipant |= member.isParticipant();
             if (!sids.add(member.sid())) {
@@ -122,11 +128,11 @@ final class ConfigRules {
         }
         if (!hasParticipant) {
             complaints.add(
-                    "server." + values.members.get(0).sid(),
+                    "server." + config.membersAsListed().get(0).sid(),
                     "all members are observers; at least one must be a" + " participant");
         }
-        if (!sids.contains(values.self)) {
-            complaints.add("myid", "this server's id " + values.self + " has no server." + values.self + " line");
+        if (!sids.contains(config.self())) {
+            complaints.add("myid", "this server's id " + config.self() + " has no server." + config.self() + " line");
         }
     }
 

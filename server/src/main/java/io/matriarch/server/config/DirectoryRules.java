@@ -28,22 +28,16 @@ final class DirectoryRules {
                 && (!Files.isDirectory(path) || (Files.isReadable(path) && Files.isExecutable(path)));
     }
 
-    void check(ConfigValues values) {
-        Path dataDir = values.dataDir;
-        Path dataLogDir = values.dataLogDir;
-        if (dataDir == null && values.isDataDirRefused) {
-            return;
-        }
+    void check(@Nullable Path dataDir, @Nullable Path dataLogDir) {
         if (dataDir == null) {
-            complaints.add(
-                    ConfigKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
+            complaints.add(DataKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
         } else {
-            check(ConfigKeys.DATA_DIR, dataDir);
-            checkLink(ConfigKeys.DATA_DIR, dataDir, dataDir);
+            check(DataKeys.DATA_DIR, dataDir);
+            checkLink(DataKeys.DATA_DIR, dataDir, dataDir);
         }
         if (dataLogDir != null && !dataLogDir.equals(dataDir)) {
-            check(ConfigKeys.DATA_LOG_DIR, dataLogDir);
-            checkLink(ConfigKeys.DATA_LOG_DIR, dataLogDir, dataDir == null ? dataLogDir : dataDir);
+            check(DataKeys.DATA_LOG_DIR, dataLogDir);
+            checkLink(DataKeys.DATA_LOG_DIR, dataLogDir, dataDir == null ? dataLogDir : dataDir);
         }
     }
 

@@ -10,17 +10,17 @@ final class ElectionRules {
 
     private static final Pattern BARE_LINE = Pattern.compile("(?:[^:;|\\[\\]]+|\\[[^\\]]+\\]):(\\d{1,5})");
 
-    private final ConfigValues values;
+    private final ServerConfig config;
     private final ConfigErrorSink complaints;
 
-    private ElectionRules(ConfigValues values, ConfigErrorSink complaints) {
-        this.values = values;
+    private ElectionRules(ServerConfig config, ConfigErrorSink complaints) {
+        this.config = config;
         this.complaints = complaints;
     }
 
-    static void check(ConfigValues values, ConfigErrorSink complaints) {
-        if (values.leadership.algorithm().isOverDatagrams() && !values.members.isEmpty()) {
-            new ElectionRules(values, complaints).check();
+    static void check(ServerConfig config, ConfigErrorSink complaints) {
+        if (config.leadership().algorithm().isOverDatagrams() && !config.isStandalone()) {
+            new ElectionRules(config, complaints).check();
         }
     }
 
@@ -34,9 +34,9 @@ final class ElectionRules {
      * Compat: with electionAlg=0, votes use the quorum port, so a server line can omit the election port ({@code host:port}). The
      * conventional port, 1000 above the quorum port, is filled in as a placeholder.
      */
-    static String lineOf(ConfigValues values, String line) {
+    static String lineOf(ElectionAlgorithm algorithm, String line) {
         Matcher bare = BARE_LINE.matcher(line.strip());
-        if (values.leadership.algorithm() != ElectionAlgorithm.POLLS || !bare.matches()) {
+        if (algorithm != ElectionAlgorithm.POLLS || !bare.matches()) {
             return line;
         }
         int quorumPort = Integer.parseInt(bare.group(1));
@@ -44,39 +44,40 @@ final class ElectionRules {
     }
 
     private void check() {
-        if (values.quorumSasl != null) {
+        if (config.quorumSasl().isPresent()) {
             refuse("UDP votes are not authenticated, but quorum.auth.enableSasl=true requires that; use 3, or"
                     + " disable SASL");
         }
-        if (values.quorumTls != null) {
+        if (config.quorumTls().isPresent()) {
             refuse("UDP votes are not encrypted, but sslQuorum requires that; use 3, or disable TLS between servers");
         }
-        if (values.get(ConfigKeys.RECONFIG)) {
+        if (config.get(EnsembleKeys.RECONFIG)) {
             refuse("UDP elections do not propagate membership changes; use 3, or set reconfigEnabled=false");
         }
-        if (values.oracleFile != null) {
+        if (config.oracleFile().isPresent()) {
             refuse("an oracle requires fast leader election; use 3, or remove oraclePath");
         }
-        if (values.members.stream().anyMatch(member -> member.addresses().size() > 1)) {
+        if (config.membersAsListed().stream()
+                .anyMatch(member -> member.addresses().size() > 1)) {
             refuse("UDP elections support only one address per server; use 3, or remove the other addresses");
         }
-        if (values.leadership.algorithm() != ElectionAlgorithm.POLLS) {
+        if (config.leadership().algorithm() != ElectionAlgorithm.POLLS) {
             checkObserver();
         }
-        if (values.leadership.algorithm() == ElectionAlgorithm.CHALLENGED_DATAGRAMS) {
+        if (config.leadership().algorithm() == ElectionAlgorithm.CHALLENGED_DATAGRAMS) {
             checkPorts();
         }
     }
 
     private void checkObserver() {
-        if (!values.ownEntry().map(MemberConfig::isParticipant).orElse(true)) {
+        if (!config.ownEntry().map(MemberConfig::isParticipant).orElse(true)) {
             refuse("an observer cannot discover the leader with this algorithm; use 0 or 3");
         }
     }
 
     /** Compat: a ZooKeeper 3.4 server sends its replies to its own election port number on the other hosts. */
     private void checkPorts() {
-        List<Integer> ports = values.members.stream()
+        List<Integer> ports = config.membersAsListed().stream()
                 .filter(MemberConfig::isParticipant)
                 .map(MemberConfig::electionPort)
                 .distinct()
@@ -88,6 +89,6 @@ final class ElectionRules {
     }
 
     private void refuse(String why) {
-        complaints.add(ConfigKeys.ELECTION_ALGORITHM, why);
+        complaints.add(NetworkKeys.ELECTION_ALGORITHM, why);
     }
 }

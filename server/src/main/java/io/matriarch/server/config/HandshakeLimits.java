@@ -26,34 +26,5 @@ public record HandshakeLimits(
         int localCost,
         int returnCost) {
     /** Compat: ZooKeeper's defaults, which impose no limit. */
-    public static final HandshakeLimits NONE = read(Settings.unset());
-
-    static HandshakeLimits read(Settings settings) {
-        int newCost = 1;
-        int localCost = 1;
-        int returnCost = 1;
-        if (settings.get(ConfigKeys.WEIGHTED_TOKENS)) {
-            localCost = settings.get(ConfigKeys.LOCAL_WEIGHT);
-            // Compat: no session costs less than a local session.
-            newCost = Math.max(localCost, settings.get(ConfigKeys.GLOBAL_WEIGHT));
-            returnCost = Math.max(localCost, settings.get(ConfigKeys.RENEW_WEIGHT));
-        }
-        return new HandshakeLimits(
-                // Compat: the configured token counts are in units of new global sessions, so they are scaled by that
-                // cost.
-                product(newCost, settings.get(ConfigKeys.TOKENS)),
-                settings.get(ConfigKeys.FILL_TIME),
-                product(newCost, settings.get(ConfigKeys.FILL_COUNT)),
-                settings.get(ConfigKeys.FREEZE_TIME),
-                settings.get(ConfigKeys.DROP_INCREASE),
-                settings.get(ConfigKeys.DROP_DECREASE),
-                settings.get(ConfigKeys.DECREASE_RATIO),
-                newCost,
-                localCost,
-                returnCost);
-    }
-
-    private static int product(int cost, int count) {
-        return (int) Math.min(Integer.MAX_VALUE, (long) cost * count);
-    }
+    public static final HandshakeLimits NONE = ThrottlingKeys.handshakes(Settings.unset());
 }

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the syntax of host names and IP addresses without a DNS lookup. */
 final class HostName {
+    /** The wildcard address. */
+    static final String ANY = "0.0.0.0";
+
     private static final Pattern POSSIBLE = Pattern.compile("[\\p{L}\\p{N}._:%\\[\\]-]+");
 
     private HostName() {}
@@ -19,6 +22,6 @@ final class HostName {
         }
         return host.equals("*")
                 ? "* is not a valid address; use 0.0.0.0 for all addresses of this machine"
-                : host + " is not a valid host name or IP address" + Key.remedyFor(host);
+                : host + " is not a valid host name or IP address" + Syntax.remedyFor(host);
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * an embedding application installed, comes from the JVM and is read once.
  */
 final class JaasFile {
-    static final String OPTION = ConfigKeys.JAAS_FILE.name();
+    static final String OPTION = ClientSaslKeys.JAAS_FILE.name();
 
     private final JaasCredentials credentials;
     private final Configuration sections;

@@ -1,26 +1,22 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.internal.Internal;
-import java.math.BigInteger;
-import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declaration of one setting, which parses and explains its values. {@link ConfigKeys} configures each instance with the
- * package-private methods during class initialization. After that, a key is immutable.
+ * The declaration of one setting: its syntax, default, range, documentation and explanation. The {@code *Keys} class of its subject
+ * configures it during class initialization. After that, a key is immutable.
  *
  * @param <T> the type of the parsed value
+ * @hidden
  */
 @Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class Key<T> {
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?[0-9]+");
-    private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}{1,15}");
-    private static final Set<String> OFF = Set.of("no", "off", "0", "disabled");
 
     /** The places in which a setting can be given. */
-    public enum Source {
+    enum Source {
         /** zoo.cfg, or else {@code -Dzookeeper.NAME}. */
         FILE_OR_PROPERTY,
         /** Only zoo.cfg. */
@@ -34,39 +30,12 @@ public final class Key<T> {
     }
 
     /** The part of the server that must be in use for a setting to matter. */
-    public enum Feature {
+    enum Feature {
         ALWAYS,
         ADMIN_PORT,
         ENSEMBLE,
         CLIENT_TLS,
         QUORUM_TLS
-    }
-
-    /** Receives the errors and warnings about a value. */
-    public interface Reporter {
-        /** Reports an error, which prevents startup. */
-        void add(Key<?> key, String text);
-
-        /** Reports a warning. */
-        void warn(Key<?> key, String text);
-    }
-
-    /** The syntax of a value, and the handling of an invalid one. */
-    enum Type {
-        TEXT,
-        DECIMAL,
-        INTEGER,
-        /** An invalid value causes a warning, and the default applies. */
-        INTEGER_OR_DEFAULT,
-        BOOLEAN,
-        /** An invalid value causes a warning, and the default applies. */
-        BOOLEAN_OR_DEFAULT,
-        /** Compat: any value other than true means false. An invalid value causes a warning. */
-        BOOLEAN_OR_FALSE,
-        /** Compat: any value other than true means false, without a warning. */
-        TRUE_OR_ANYTHING,
-        /** Like {@link #BOOLEAN_OR_DEFAULT}, with the words yes and no. */
-        YES_NO
     }
 
     /** The handling of an integer that is out of range. */
@@ -82,7 +51,7 @@ public final class Key<T> {
     }
 
     private final String name;
-    private final Type type;
+    private final Syntax<T> syntax;
     private final T defaultValue;
     final String section;
     String description = "";
@@ -90,26 +59,29 @@ public final class Key<T> {
     String shownDefault = "";
     int min = Integer.MIN_VALUE;
     int max = Integer.MAX_VALUE;
-    private OutOfRange outOfRange = OutOfRange.REJECT;
+    int correctedMin = Integer.MIN_VALUE;
+    int correctedMax = Integer.MAX_VALUE;
+    OutOfRange outOfRange = OutOfRange.REJECT;
     private String rangeMessage = "";
-    private String warning = "";
-    private String defaultEffect = "";
+    String warning = "";
+    String defaultEffect = "";
     private Source source = Source.FILE_OR_PROPERTY;
     private Feature feature;
     private boolean isVerbatim;
-    private boolean isLenient;
+    boolean isLenient;
     private boolean isConditional;
     private boolean isSecret;
     private boolean isProtective;
     private boolean rejectsClients;
     private @Nullable Boolean protectiveState;
-    private String explanation = "";
-    private String offExplanation = "";
+    private @Nullable Explanation explanation;
+    private String template = "";
+    private String offTemplate = "";
     private int offBelow = Integer.MIN_VALUE;
 
-    Key(String name, Type type, T defaultValue, String section, Feature feature) {
+    Key(String name, Syntax<T> syntax, T defaultValue, String section, Feature feature) {
         this.name = name;
-        this.type = type;
+        this.syntax = syntax;
         this.defaultValue = defaultValue;
         this.section = section;
         this.feature = feature;
@@ -149,13 +121,20 @@ public final class Key<T> {
         return this;
     }
 
+    /** Treats a parsed value outside these bounds as the nearest bound, with a warning. The default is exempt. */
+    Key<T> correctedTo(int least, int most) {
+        correctedMin = least;
+        correctedMax = most;
+        return this;
+    }
+
     /** Treats a lower value as {@code least}, with a warning unless {@code message} is empty. */
     Key<T> raisedTo(int least, String message) {
         warning = message;
         return atLeast(least).outOfRange(OutOfRange.RAISE);
     }
 
-    /** For {@link Type#YES_NO}: sets the effect of the default, which an invalid value selects, and the warning for the other value. */
+    /** For {@link BooleanSyntax#YES_NO}: sets the effect of the default, for an invalid value, and the warning for the other value. */
     Key<T> warns(String effectOfDefault, String otherwise) {
         defaultEffect = effectOfDefault;
         warning = otherwise;
@@ -173,13 +152,13 @@ public final class Key<T> {
         return this;
     }
 
-    /** Keeps the whitespace around a system property's value, and makes yes and no case-sensitive. */
+    /** Keeps the whitespace around a system property's value. */
     Key<T> verbatim() {
         isVerbatim = true;
         return this;
     }
 
-    /** Parses the value only if a reader requests it, because other settings decide whether it is used. */
+    /** Parses the value only on request, because other settings decide whether it is used. */
     Key<T> conditional() {
         isConditional = true;
         return this;
@@ -224,7 +203,7 @@ public final class Key<T> {
      * value.
      */
     Key<T> explain(String template) {
-        explanation = template;
+        this.template = template;
         return this;
     }
 
@@ -236,37 +215,49 @@ public final class Key<T> {
     /** Also sets the effect of a number below {@code least}. */
     Key<T> explain(String on, int least, String off) {
         offBelow = least;
-        offExplanation = off;
+        offTemplate = off;
         return explain(on);
     }
 
+    /** Sets an effect that depends on other settings. */
+    Key<T> explain(Explanation computed) {
+        explanation = computed;
+        return this;
+    }
+
     /** Returns the name. A name that ends in a dot is a prefix, which takes any suffix. */
-    public String name() {
+    String name() {
         return name;
     }
 
-    public T defaultValue() {
+    T defaultValue() {
         return defaultValue;
     }
 
-    public Source source() {
+    /** Returns this key's entry, or else the default. */
+    @SuppressWarnings("unchecked") // each value has the type of its key
+    T valueIn(Map<Key<?>, Object> values) {
+        return (T) values.getOrDefault(this, defaultValue);
+    }
+
+    Source source() {
         return source;
     }
 
-    public Feature feature() {
+    Feature feature() {
         return feature;
     }
 
-    public boolean isPrefix() {
+    boolean isPrefix() {
         return name.endsWith(".");
     }
 
-    /** Returns whether the value is parsed only if a reader requests it. */
-    public boolean isConditional() {
+    /** Returns whether the value is parsed only on request. */
+    boolean isConditional() {
         return isConditional || isPrefix();
     }
 
-    public boolean isSecret() {
+    boolean isSecret() {
         return isSecret;
     }
 
@@ -275,170 +266,60 @@ public final class Key<T> {
     }
 
     /** Returns the state in which a protective switch protects; null for any other key. */
-    public @Nullable Boolean protectiveState() {
+    @Nullable
+    Boolean protectiveState() {
         return protectiveState;
     }
 
     /** Returns whether ignoring this value would admit clients that it rejects. */
-    public boolean rejectsClientsWith(String text) {
+    boolean rejectsClientsWith(String text) {
         return rejectsClients && Boolean.valueOf(text.strip()).equals(protectiveState);
     }
 
-    /** Returns whether the declaration has a template for {@link #effectOf}. */
-    public boolean isExplained() {
-        return !explanation.isEmpty();
+    /** Returns whether the declaration has a template for {@link #effectIn}. */
+    boolean hasTemplate() {
+        return !template.isEmpty();
     }
 
     boolean isYesNo() {
-        return type == Type.YES_NO;
+        return syntax instanceof BooleanSyntax words && words.isYesNo();
     }
 
-    /**
-     * Parses a value. After an error, it returns a substitute so that the other settings can still be checked.
-     *
-     * @param given the text; null if the key is not set
-     * @param isInFile whether the text is from a file, where an empty number is an error. An empty system property counts as unset
-     * @param otherwise the default
-     */
-    @SuppressWarnings("unchecked") // the factories in ConfigKeys match T to the type
-    public T parse(@Nullable String given, boolean isInFile, T otherwise, Reporter reporter) {
-        if (given == null) {
-            return otherwise;
-        }
-        String text = isVerbatim ? given : given.strip();
-        boolean isUnset = text.isEmpty() && !isInFile && source != Source.JVM_OPTION;
-        Object value =
-                switch (type) {
-                    case TEXT -> text;
-                    case DECIMAL -> isUnset ? null : parseDecimal(text, reporter);
-                    case INTEGER -> isUnset ? null : parseInteger(text, reporter);
-                    case INTEGER_OR_DEFAULT -> text.isEmpty() ? null : parseIntegerOrWarn(text, reporter);
-                    case YES_NO -> parseYesNo(isVerbatim ? given : given.toLowerCase(Locale.ROOT), reporter);
-                    case BOOLEAN -> parseBoolean(given.toLowerCase(Locale.ROOT), reporter);
-                    case BOOLEAN_OR_DEFAULT, BOOLEAN_OR_FALSE, TRUE_OR_ANYTHING -> parseBoolean(text, reporter);
-                };
-        return value == null ? otherwise : (T) value;
+    /** Parses the given text. Returns {@code otherwise} if that is null, or if the syntax selects the default. */
+    T parse(@Nullable String given, T otherwise, Settings settings) {
+        T value = given == null ? null : syntax.parse(this, isVerbatim ? given : given.strip(), settings);
+        return value == null ? otherwise : value;
+    }
+
+    /** An empty {@code zookeeper.*} property counts as unset, whereas an empty number in a file is an error. */
+    boolean isEmptyProperty(String text, Settings settings) {
+        return text.isEmpty() && !settings.has(this) && source != Source.JVM_OPTION;
     }
 
     /** Parses the {@code -DNAME} form of a {@link Source#ANY} key, which must be an integer. Returns the default for null. */
-    public T parseUnprefixed(@Nullable String given, Reporter reporter) {
+    T parseUnprefixed(@Nullable String given, Settings settings) {
         try {
             return given == null
                     ? defaultValue
-                    : parse(Integer.valueOf(given.strip()).toString(), false, defaultValue, reporter);
+                    : parse(Integer.valueOf(given.strip()).toString(), defaultValue, settings);
         } catch (NumberFormatException e) {
-            reportInvalid("must be a whole number", reporter);
+            reportInvalid("must be a whole number", settings);
             return defaultValue;
         }
     }
 
-    private void reportInvalid(String error, Reporter reporter) {
+    /** Reports an error, or for a lenient key a warning that the default applies. */
+    void reportInvalid(String error, Settings settings) {
         if (isLenient) {
-            reporter.warn(this, error + "; using the default" + (shownDefault.isEmpty() ? ", " + defaultValue : ""));
+            settings.warn(this, error + "; using the default" + (shownDefault.isEmpty() ? ", " + defaultValue : ""));
         } else {
-            reporter.add(this, error);
+            settings.add(this, error);
         }
-    }
-
-    private @Nullable Double parseDecimal(String text, Reporter reporter) {
-        try {
-            double value = Double.parseDouble(text);
-            if (!Double.isNaN(value)) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        reportInvalid("must be a decimal number such as 0.33", reporter);
-        return null;
-    }
-
-    private @Nullable Integer parseInteger(String text, Reporter reporter) {
-        if (source == Source.JVM_OPTION) {
-            return decodeInteger(text, reporter);
-        }
-        if (isLenient && HEXADECIMAL.matcher(text).matches()) {
-            return parseInteger(Long.decode(text).toString(), reporter);
-        }
-        if (!WHOLE_NUMBER.matcher(text).matches()) {
-            reportInvalid("must be a whole number" + remedyFor(text), reporter);
-            return null;
-        }
-        // Clamp on overflow: such a count or timeout is never reached anyway.
-        BigInteger number = new BigInteger(text);
-        int limit = number.signum() > 0 ? Integer.MAX_VALUE : Integer.MIN_VALUE;
-        int value = number.bitLength() < Integer.SIZE ? number.intValue() : limit;
-        if (outOfRange == OutOfRange.RAISE && value < min) {
-            if (!warning.isEmpty()) {
-                reporter.warn(this, warning);
-            }
-            return min;
-        }
-        String error = outOfRange == OutOfRange.REJECT ? rangeError(value) : null;
-        if (error != null) {
-            reportInvalid(error, reporter);
-            return null;
-        }
-        return value;
-    }
-
-    /** Compat: a JVM option can also be hexadecimal or octal. */
-    private @Nullable Integer decodeInteger(String text, Reporter reporter) {
-        boolean isChecked = outOfRange == OutOfRange.REJECT;
-        try {
-            long value = Long.decode(text);
-            if (!isChecked || (value >= min && value <= max)) {
-                return (int) Math.min(Integer.MAX_VALUE, value);
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        reportInvalid("must be a whole number" + (isChecked ? ", at least " + min : " of " + unit), reporter);
-        return null;
-    }
-
-    private @Nullable Integer parseIntegerOrWarn(String text, Reporter reporter) {
-        try {
-            int value = Integer.parseInt(text);
-            if (value >= min && value <= max) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        reporter.warn(this, "must be a whole number from " + min + " to " + max + "; using " + defaultValue);
-        return null;
-    }
-
-    private @Nullable Boolean parseBoolean(String text, Reporter reporter) {
-        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false") || type == Type.TRUE_OR_ANYTHING) {
-            return text.equalsIgnoreCase("true");
-        }
-        boolean isOff = isLenient && (OFF.contains(text) || (text.isEmpty() && defaultValue.equals(false)));
-        if (type == Type.BOOLEAN && !isOff) {
-            reporter.add(this, "must be true or false" + remedyFor(text));
-        } else if (type == Type.BOOLEAN_OR_FALSE || isOff) {
-            reporter.warn(this, "is treated as false, like any value other than true in ZooKeeper; use true or false");
-        } else if (!text.isEmpty()) {
-            reporter.warn(this, "must be true or false; using " + defaultValue);
-        }
-        return type == Type.BOOLEAN_OR_DEFAULT ? null : Boolean.FALSE;
-    }
-
-    private @Nullable Boolean parseYesNo(String text, Reporter reporter) {
-        String usual = defaultValue.equals(true) ? "yes" : "no";
-        if (!text.equals("yes") && !text.equals("no")) {
-            reporter.warn(this, "must be yes or no; using " + usual + ", so " + defaultEffect);
-            return null;
-        }
-        if (!text.equals(usual)) {
-            reporter.warn(this, warning);
-        }
-        return text.equals("yes");
     }
 
     /** Returns the error for a value that is out of range, or null if it is in range. */
-    public @Nullable String rangeError(int value) {
+    @Nullable
+    String rangeError(int value) {
         if (value >= min && value <= max) {
             return null;
         }
@@ -446,59 +327,38 @@ public final class Key<T> {
     }
 
     /** Returns the error for a value in a complete configuration, which can also come from code, or null if the value is valid. */
-    public @Nullable String validate(Object value) {
+    @Nullable
+    String validate(Object value) {
         return value instanceof Integer number && outOfRange != OutOfRange.BY_RULE && !value.equals(defaultValue)
                 ? rangeError(number)
                 : null;
     }
 
-    /** Returns the effect of a value, from the declared template. */
-    public String effectOf(Object value, int tickMillis) {
-        if (!(value instanceof Number number)) {
-            boolean isOff = !offExplanation.isEmpty() && (value.equals(false) || value.equals(""));
-            return isOff ? offExplanation : explanation.replace("{}", isSecret ? "***" : value.toString());
+    /** Explains the effective value. {@code fullName} includes the suffix of a prefix key. */
+    String effectIn(ServerConfig config, String fullName) {
+        if (config.isStandalone() && (feature == Feature.ENSEMBLE || feature == Feature.QUORUM_TLS)) {
+            return Explanation.STANDALONE;
         }
-        if (!offExplanation.isEmpty() && number.doubleValue() < offBelow) {
-            return offExplanation;
+        if (hasTemplate()) {
+            return fillTemplate(config.get(this), config.tickMillis());
+        }
+        return explanation == null ? Explanation.NONE : explanation.of(config, fullName);
+    }
+
+    private String fillTemplate(Object value, int tickMillis) {
+        if (!(value instanceof Number number)) {
+            boolean isOff = !offTemplate.isEmpty() && (value.equals(false) || value.equals(""));
+            return isOff ? offTemplate : template.replace("{}", isSecret ? "***" : value.toString());
+        }
+        if (!offTemplate.isEmpty() && number.doubleValue() < offBelow) {
+            return offTemplate;
         }
         long size = number.longValue() * (unit.equals("KiB") ? 1024 : 1);
-        return explanation
-                .replace("{}", value.toString())
-                .replace("{time}", time(number.longValue() * (unit.equals("ticks") ? tickMillis : 1)))
-                .replace("{bytes}", bytes(size))
+        return template.replace("{}", value.toString())
+                .replace("{time}", Explanation.time(number.longValue() * (unit.equals("ticks") ? tickMillis : 1)))
+                .replace("{bytes}", Explanation.bytes(size))
                 .replace("{half}", Long.toString(number.longValue() / 2))
-                .replace("{half bytes}", bytes(size / 2));
-    }
-
-    /** Formats a duration in seconds if that is exact, and otherwise in milliseconds. */
-    public static String time(long millis) {
-        return millis % 1000 == 0 && millis > 0 ? millis / 1000 + " s" : millis + " ms";
-    }
-
-    /** Formats a size in the largest unit that is exact. */
-    public static String bytes(long count) {
-        for (int shift : new int[] {30, 20, 10}) {
-            if (count >= 1L << shift && count % (1L << shift) == 0) {
-                return (count >> shift) + " " + "KMG".charAt(shift / 10 - 1) + "iB";
-            }
-        }
-        return count + " bytes";
-    }
-
-    /** Returns a hint to append to an error if {@code value} contains quotes, a trailing comment or a character outside ASCII. */
-    public static String remedyFor(String value) {
-        if (value.startsWith("\"") || value.startsWith("'")) {
-            return "; remove the quotes";
-        }
-        if (value.contains("#")) {
-            return "; put the comment on a separate line";
-        }
-        for (int i = 0; i < value.length(); i++) {
-            if (value.charAt(i) > '~') {
-                return "; retype it without invisible or non-ASCII characters";
-            }
-        }
-        return "";
+                .replace("{half bytes}", Explanation.bytes(size / 2));
     }
 
     /** Returns the name, for use in messages. */

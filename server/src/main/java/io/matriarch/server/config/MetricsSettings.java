@@ -11,29 +11,7 @@ package io.matriarch.server.config;
  */
 public record MetricsSettings(boolean isPrometheus, String host, int port, boolean exportsJvm) {
     /** Compat: ZooKeeper's default, which existing scrape configurations use. */
-    public static final int DEFAULT_PORT = ConfigKeys.DEFAULT_METRICS_PORT;
+    public static final int DEFAULT_PORT = 7000;
 
-    static final MetricsSettings DEFAULT = new MetricsSettings(false, ConfigKeys.ANY_HOST, DEFAULT_PORT, true);
-
-    private static final String PACKAGE = "org.apache.zookeeper.metrics.";
-
-    static MetricsSettings read(Settings settings) {
-        String provider = settings.get(ConfigKeys.METRICS_PROVIDER);
-        boolean isPrometheus = provider.equals(PACKAGE + "prometheus.PrometheusMetricsProvider");
-        if (!isPrometheus && !provider.isEmpty() && !provider.startsWith(PACKAGE + "impl.")) {
-            settings.warn(
-                    ConfigKeys.METRICS_PROVIDER,
-                    "has no effect: custom metrics providers are not loaded; the admin port serves all Prometheus"
-                            + " metrics at /metrics");
-        }
-        int port = isPrometheus ? settings.get(ConfigKeys.METRICS_PORT) : DEFAULT_PORT;
-        String error = ConfigKeys.METRICS_PORT.rangeError(port);
-        if (error != null) {
-            settings.add(ConfigKeys.METRICS_PORT, error);
-        }
-        String host = settings.get(ConfigKeys.METRICS_ADDRESS);
-
-        return new MetricsSettings(
-                isPrometheus, host.isEmpty() ? ConfigKeys.ANY_HOST : host, port, settings.get(ConfigKeys.JVM_METRICS));
-    }
+    static final MetricsSettings DEFAULT = new MetricsSettings(false, HostName.ANY, DEFAULT_PORT, true);
 }

@@ -22,11 +22,11 @@ final class NearMisses {
     private static final Set<String> OFF = Set.of("false", "no", "off", "0", "disabled", "none", "want", "requested");
 
     private final Settings settings;
-    private final ConfigValues values;
+    private final ServerConfig config;
 
-    NearMisses(Settings settings, ConfigValues values) {
+    NearMisses(Settings settings, ServerConfig config) {
         this.settings = settings;
-        this.values = values;
+        this.config = config;
     }
 
     /** Checks the lines of the file, the JVM options with these names, and the values of the protective keys. */
@@ -39,12 +39,12 @@ final class NearMisses {
                 // The name is spelled correctly and may be meant for other code in this process.
                 settings.warn(key.name(), "has no effect as a JVM option; " + remedy(key, true));
             }
-            if (values.uses(key.feature()) && hasUnsafeValue(key)) {
+            if (config.uses(key.feature()) && hasUnsafeValue(key)) {
                 String value = settings.textOr(key.name(), "");
                 Setting line = settings.line(key.name());
                 refuse(
                         line != null ? line.problem("") : Settings.optionText(Settings.PREFIX + key.name(), value, ""),
-                        "the value must be true or false" + Key.remedyFor(value));
+                        "the value must be true or false" + Syntax.remedyFor(value));
             }
         }
     }
@@ -58,7 +58,7 @@ final class NearMisses {
             boolean isGlued = line.value().isEmpty() && glued.matches();
             Key<?> meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
             if (isLost(meant, isGlued ? glued.group(2) : line.value())) {
-                refuse(line.problem(""), remedy(meant, false) + Key.remedyFor(line.key()));
+                refuse(line.problem(""), remedy(meant, false) + Syntax.remedyFor(line.key()));
             }
         }
         Key<?> inner = lostInside(line.value());
@@ -77,7 +77,7 @@ final class NearMisses {
         }
         Key<?> meant = KeySpelling.ofProperty(name);
         if (isLost(meant, value)) {
-            refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Key.remedyFor(name));
+            refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Syntax.remedyFor(name));
         }
         Key<?> inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
         if (inner != null) {
@@ -101,7 +101,7 @@ final class NearMisses {
 
     /** Returns whether the server is less protected because a setting with the value {@code intended} is ignored. */
     private boolean isLost(@Nullable Key<?> key, String intended) {
-        if (key == null || !values.uses(key.feature())) {
+        if (key == null || !config.uses(key.feature())) {
             return false;
         }
         String meant = bare(intended);
@@ -123,7 +123,7 @@ final class NearMisses {
         String actual = actualValue(key);
         String text = actual == null ? "" : actual.strip();
         return isOpen(key, key.defaultValue().toString())
-                && !values.get(key).equals(key.protectiveState())
+                && !config.get(key).equals(key.protectiveState())
                 && !text.isEmpty()
                 && !text.equalsIgnoreCase("true")
                 && !text.equalsIgnoreCase("false")

@@ -12,7 +12,7 @@ import java.util.Objects;
  * definite conflicts are rejected.
  */
 final class PortRules {
-    private final ConfigValues values;
+    private final ServerConfig config;
     private final ConfigErrorSink complaints;
     private final List<ListenSocket> known = new ArrayList<>();
 
@@ -32,32 +32,32 @@ final class PortRules {
         }
     }
 
-    PortRules(ConfigValues values, ConfigErrorSink complaints) {
-        this.values = values;
+    PortRules(ServerConfig config, ConfigErrorSink complaints) {
+        this.config = config;
         this.complaints = complaints;
     }
 
     void check() {
         boolean hasOwnClientPart = false;
-        for (MemberConfig member : values.members) {
+        for (MemberConfig member : config.membersAsListed()) {
             addMember(member);
-            hasOwnClientPart |= member.sid().equals(values.self) && member.client() != null;
+            hasOwnClientPart |= member.sid().equals(config.self()) && member.client() != null;
         }
-        values.members.forEach(this::addObserverPort);
-        HostPort client = values.clientAddress;
+        config.membersAsListed().forEach(this::addObserverPort);
+        HostPort client = config.clientAddress().orElse(null);
         if (client != null && !hasOwnClientPart) {
-            addOwn(ConfigKeys.CLIENT_PORT.name(), "client port", client);
+            addOwn(ClientKeys.CLIENT_PORT.name(), "client port", client);
         }
-        HostPort secure = values.secureClientAddress();
+        HostPort secure = config.secureClientAddress();
         if (secure != null) {
-            addOwn(ConfigKeys.SECURE_PORT.name(), "secure client port", secure);
+            addOwn(ClientTlsKeys.SECURE_PORT.name(), "secure client port", secure);
         }
     }
 
     /** Adds a socket of this server that is configured by a separate key. */
     private void addOwn(String key, String what, HostPort address) {
-        String machine = values.members.stream()
-                .filter(member -> member.sid().equals(values.self))
+        String machine = config.membersAsListed().stream()
+                .filter(member -> member.sid().equals(config.self()))
                 .map(member -> canonical(member.host()))
                 .findFirst()
                 .orElse("");
@@ -68,7 +68,7 @@ final class PortRules {
     private void addMember(MemberConfig member) {
         String key = "server." + member.sid();
         String machine = canonical(member.host());
-        boolean isOnAll = member.sid().equals(values.self) && values.get(ConfigKeys.LISTEN_ON_ALL);
+        boolean isOnAll = member.sid().equals(config.self()) && config.get(NetworkKeys.LISTEN_ON_ALL);
         for (MemberAddress at : member.addresses()) {
             String address = isOnAll ? "0.0.0.0" : canonical(at.host());
             add(new ListenSocket(key, "quorum port", canonical(at.host()), address, at.quorumPort()));
@@ -82,12 +82,12 @@ final class PortRules {
 
     /** Checks only this server's observer master port, because other servers on the same machine can be configured with a different one. */
     private void addObserverPort(MemberConfig member) {
-        int port = values.observers.masterPort();
-        if (port > 0 && member.isParticipant() && member.sid().equals(values.self)) {
+        int port = config.observers().masterPort();
+        if (port > 0 && member.isParticipant() && member.sid().equals(config.self())) {
             String machine = canonical(member.host());
-            String address = values.get(ConfigKeys.LISTEN_ON_ALL) ? "0.0.0.0" : machine;
+            String address = config.get(NetworkKeys.LISTEN_ON_ALL) ? "0.0.0.0" : machine;
             add(new ListenSocket(
-                    ConfigKeys.OBSERVER_MASTER_PORT.name(), "observer master port", machine, address, port));
+                    ObserverKeys.OBSERVER_MASTER_PORT.name(), "observer master port", machine, address, port));
         }
     }
 
@@ -115,7 +115,7 @@ final class PortRules {
     }
 
     private boolean isOwn(ListenSocket socket) {
-        return !socket.key.startsWith("server.") || socket.key.equals("server." + values.self);
+        return !socket.key.startsWith("server.") || socket.key.equals("server." + config.self());
     }
 
     private static String canonical(String host) {

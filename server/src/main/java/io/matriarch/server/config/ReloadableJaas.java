@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * a swapped symbolic link. A change counts once two consecutive polls see it, which skips files that are being written. Thread-safe.
  *
  * @param <T> the credentials
+ * @hidden
  */
 @Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class ReloadableJaas<T> {
     private final Path file;
     private final String sectionNames;

@@ -6,8 +6,11 @@ import java.util.Locale;
 /**
  * The limits and refusals that ZooKeeper lacks. Each has one row in docs/compatibility.md and one result in {@code server --check}. Scripts
  * read the IDs, so do not rename a constant.
+ *
+ * @hidden
  */
 @Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public enum Restriction {
     DATA_PATH,
     MEMBERSHIP,

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the settings of a configuration by key, and the errors and warnings found so far. System properties serve as fallbacks for missing
- * keys. {@link #get} parses a value as its declaration in {@link ConfigKeys} specifies.
+ * keys. {@link #get} parses a value as its declaration specifies.
  */
-final class Settings implements ConfigErrorSink, Key.Reporter {
+final class Settings implements ConfigErrorSink {
     /** Compat: the prefix of the system property that corresponds to a key. */
     static final String PREFIX = "zookeeper.";
 
@@ -58,7 +57,7 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         this.systemProperties = systemProperties;
     }
 
-    /** Returns settings in which no key is set, so that a reader produces its defaults. */
+    /** Returns settings in which no key is set, so that every value is its default. */
     static Settings unset() {
         return new Settings(Path.of(""), name -> null);
     }
@@ -84,12 +83,12 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         return Integer.parseInt(problem, prefix.length(), end, DECIMAL);
     }
 
-    /** Returns the mutable list of errors, one line each. Readers add to it. */
+    /** Returns the mutable list of errors, one line each. */
     List<String> problems() {
         return problems;
     }
 
-    /** Returns the mutable list of warnings, one line each. Readers add to it. */
+    /** Returns the mutable list of warnings, one line each. */
     List<String> warnings() {
         return warnings;
     }
@@ -192,8 +191,7 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         add(key.name(), text);
     }
 
-    @Override
-    public void warn(Key<?> key, String text) {
+    void warn(Key<?> key, String text) {
         warn(key.name(), text);
     }
 
@@ -348,7 +346,7 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         }
         T value = text == null && key.source() == Key.Source.ANY
                 ? key.parseUnprefixed(systemProperty(key.name()), this)
-                : key.parse(text, has(key), otherwise, this);
+                : key.parse(text, otherwise, this);
         parsed.put(key, value);
         return value;
     }
@@ -360,23 +358,18 @@ final class Settings implements ConfigErrorSink, Key.Reporter {
         }
     }
 
+    /** Returns the value that {@link #get} has parsed, or else the default. Reports nothing. */
+    <T> T parsed(Key<T> key) {
+        return key.valueIn(parsed);
+    }
+
+    /** Replaces a parsed value with one that another setting implies. */
+    <T> void override(Key<T> key, T value) {
+        parsed.put(key, value);
+    }
+
     /** Returns the mutable map of the values that have been parsed so far. */
     Map<Key<?>, Object> parsed() {
         return parsed;
-    }
-
-    /** Reads a path. Returns null if the key is missing, empty or invalid. */
-    @Nullable
-    Path path(Key<String> key) {
-        Setting setting = line(key);
-        if (setting == null || setting.value().isEmpty()) {
-            return null;
-        }
-        try {
-            return Path.of(setting.value());
-        } catch (InvalidPathException e) {
-            problems.add(setting.problem("is not a valid path: " + e.getReason()));
-            return null;
-        }
     }
 }

@@ -25,31 +25,7 @@ public record StorageConfig(
         int retainedSnapshots,
         int purgeIntervalHours) {
     /** The zoo.cfg defaults. */
-    public static final StorageConfig DEFAULT = read(Settings.unset());
-
-    static StorageConfig read(Settings settings) {
-        return new StorageConfig(
-                1024L * settings.get(ConfigKeys.LOG_SIZE_LIMIT),
-                1024L * settings.get(ConfigKeys.SNAP_SIZE_LIMIT),
-                readCompression(settings),
-                settings.get(ConfigKeys.FSYNC_WARNING),
-                settings.get(ConfigKeys.CREATE_DATABASE),
-                settings.get(ConfigKeys.TRUST_EMPTY),
-                settings.get(ConfigKeys.RETAINED_SNAPSHOTS),
-                settings.get(ConfigKeys.PURGE_INTERVAL));
-    }
-
-    private static SnapshotCompression readCompression(Settings settings) {
-        return switch (settings.get(ConfigKeys.COMPRESSION)) {
-            case "" -> SnapshotCompression.NONE;
-            case "gz" -> SnapshotCompression.GZIP;
-            case "snappy" -> SnapshotCompression.SNAPPY;
-            default -> {
-                settings.warn(ConfigKeys.COMPRESSION, "must be gz, snappy or empty; snapshots are not compressed");
-                yield SnapshotCompression.NONE;
-            }
-        };
-    }
+    public static final StorageConfig DEFAULT = DataKeys.storage(Settings.unset());
 
     /** Returns a copy with different purge settings. An interval of 0 disables purging. */
     public StorageConfig withPurge(int retained, int intervalHours) {

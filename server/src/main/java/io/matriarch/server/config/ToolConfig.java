@@ -1,17 +1,17 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.internal.Internal;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads single groups of settings from a server's zoo.cfg for the command-line tools, with the server's own readers and this process's
+ * Reads single groups of settings from a server's zoo.cfg for the command-line tools, with the server's declarations and this process's
  * system properties. Errors in other settings are ignored, and no myid file is needed, so a tool can run on another machine. Each method
  * throws {@link ConfigException} if the file is unreadable or the requested settings are invalid.
  *
- * <p>Not public API. The class is in this package because it calls the package-private readers.
- *
  * @hidden
  */
+@Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class ToolConfig {
     private ToolConfig() {}
@@ -28,12 +28,11 @@ public final class ToolConfig {
     /** Returns the data directories. As for a server, a relative path is relative to the working directory. */
     public static Directories directories(Path zooCfg) {
         Settings settings = load(zooCfg);
-        PathSettingReader paths = new PathSettingReader(settings);
-        Path dataDir = paths.read(ConfigKeys.DATA_DIR);
-        Path dataLogDir = paths.read(ConfigKeys.DATA_LOG_DIR);
+        Path dataDir = settings.get(DataKeys.DATA_DIR).orElse(null);
+        Path dataLogDir = settings.get(DataKeys.DATA_LOG_DIR).orElse(null);
         if (dataDir == null) {
             if (settings.problems().isEmpty()) {
-                settings.add(ConfigKeys.DATA_DIR, "is missing; specify the zoo.cfg of a server");
+                settings.add(DataKeys.DATA_DIR, "is missing; specify the zoo.cfg of a server");
             }
             throw refusal(settings);
         }
@@ -48,20 +47,20 @@ public final class ToolConfig {
     /** Returns the TLS settings for outgoing connections to servers; empty if those use plaintext. */
     public static Optional<QuorumTls> outgoingTls(Path zooCfg) {
         Settings settings = load(zooCfg);
-        boolean isUsed = settings.get(ConfigKeys.SSL_QUORUM_ENABLED);
-        return valid(settings, Optional.ofNullable(isUsed ? TlsReader.readForServers(settings) : null));
+        boolean isUsed = settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED);
+        return valid(settings, Optional.ofNullable(isUsed ? QuorumTlsKeys.tls(settings) : null));
     }
 
     /** Returns the SASL settings for outgoing connections to servers; empty if those do not authenticate. */
     public static Optional<QuorumSasl> outgoingSasl(Path zooCfg) {
         Settings settings = load(zooCfg);
-        boolean isUsed = settings.get(ConfigKeys.LEARNER_SASL);
-        return valid(settings, Optional.ofNullable(isUsed ? new QuorumSaslReader(settings).read() : null));
+        boolean isUsed = settings.get(QuorumSaslKeys.LEARNER_SASL);
+        return valid(settings, Optional.ofNullable(isUsed ? QuorumSaslKeys.sasl(settings) : null));
     }
 
     private static Settings load(Path zooCfg) {
         Settings settings = new Settings(zooCfg, System::getProperty);
-        if (!new FilesReader(settings).read(new ConfigValues())) {
+        if (!new ConfigFiles(settings).read()) {
             throw refusal(settings);
         }
         settings.problems().clear();

@@ -142,9 +142,10 @@ class ConfigCheckTest {
 
     @Test
     void everyKeyWithAnEffectHasAMeaning() {
-        KeyEffects alone = new KeyEffects(ServerConfig.builder().dataDir(dir).build());
-        assertThat(ConfigKeys.supported())
-                .allSatisfy(
-                        key -> assertThat(alone.of(key)).as(key).isNotBlank().isNotEqualTo(KeyEffects.UNEXPLAINED));
+        ServerConfig alone = ServerConfig.builder().dataDir(dir).build();
+        assertThat(ConfigKeys.supported()).allSatisfy(key -> assertThat(ConfigKeys.effectOf(key, alone))
+                .as(key)
+                .isNotBlank()
+                .isNotEqualTo(Explanation.NONE));
     }
 }

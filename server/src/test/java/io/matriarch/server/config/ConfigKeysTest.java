@@ -3,6 +3,8 @@ package io.matriarch.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,28 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfigKeysTest {
     @TempDir
     Path dir;
+
+    @Test
+    void everySection_isInTheIndex() throws IOException, ReflectiveOperationException {
+        int declared = 0;
+        try (DirectoryStream<Path> sources =
+                Files.newDirectoryStream(Path.of("src/main/java/io/matriarch/server/config"), "*Keys.java")) {
+            for (Path source : sources) {
+                String name = source.getFileName().toString().replace(".java", "");
+                for (Field field :
+                        Class.forName(Key.class.getPackageName() + "." + name).getDeclaredFields()) {
+                    if (field.getType() == Section.class) {
+                        Section section = (Section) field.get(null);
+                        assertThat(ConfigKeys.all())
+                                .as("add %s.%s to ConfigKeys.SECTIONS", name, field.getName())
+                                .containsAll(section.keys());
+                        declared += section.keys().size();
+                    }
+                }
+            }
+        }
+        assertThat(ConfigKeys.all()).hasSize(declared);
+    }
 
     @Test
     void keyThatNamesACredential_isSecret() {
@@ -31,17 +55,17 @@ class ConfigKeysTest {
         }
     }
 
-    /** No reader requests the text of dataLogDir, so it stands for a setting that has only a declaration. */
     @Test
-    void settingWithoutAReader_isReadableFromServerConfig() throws IOException {
+    void settingWithOnlyADeclaration_isReadableFromServerConfig() throws IOException {
         String path = dir.toString().replace('\\', '/');
-        Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + path + "\ndataLogDir=" + path + "/log\n");
-        assertThat(ServerConfig.load(file).get(ConfigKeys.DATA_LOG_DIR)).isEqualTo(path + "/log");
+        Path file =
+                Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + path + "\nmatriarch.sessionRecordSizeInKb=7\n");
+        assertThat(ServerConfig.load(file).get(AuditKeys.SESSION_RECORD_SIZE)).isEqualTo(7);
     }
 
     @Test
     void configurationBuiltInCode_returnsTheDefault() {
-        assertThat(ServerConfig.builder().dataDir(dir).build().get(ConfigKeys.LISTEN_BACKLOG))
+        assertThat(ServerConfig.builder().dataDir(dir).build().get(ClientKeys.LISTEN_BACKLOG))
                 .isEqualTo(-1);
     }
 }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Compares the tables in docs/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them. */
@@ -68,7 +70,7 @@ class ConfigurationPageTest {
         if (value instanceof Double number) {
             return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
         }
-        return value.equals("") ? "none" : (value + " " + key.unit).strip();
+        return Set.of("", Set.of(), Optional.empty()).contains(value) ? "none" : (value + " " + key.unit).strip();
     }
 
     private static String range(Key<?> key) {

@@ -67,8 +67,8 @@ class SavedFilesTest {
     void lettersBeyondAsciiAreWhatTheEditorShows() {
         String asLatin1 = new String("/daten/zoé".getBytes(UTF_8), ISO_8859_1);
 
-        assertThat(PathSettingReader.asUtf8(asLatin1)).isEqualTo("/daten/zoé");
-        assertThat(PathSettingReader.asUtf8("/daten/zoé")).isEqualTo("/daten/zoé");
-        assertThat(PathSettingReader.asUtf8("/daten/zoo")).isEqualTo("/daten/zoo");
+        assertThat(PathSyntax.asUtf8(asLatin1)).isEqualTo("/daten/zoé");
+        assertThat(PathSyntax.asUtf8("/daten/zoé")).isEqualTo("/daten/zoé");
+        assertThat(PathSyntax.asUtf8("/daten/zoo")).isEqualTo("/daten/zoo");
     }
 }

@@ -375,17 +375,18 @@ class ServerConfigTest {
     @Test
     void directoriesThatThisProcessMayNotWriteAreNamed() throws IOException {
         Files.createDirectories(dir.resolve("log/version-2"));
-        ConfigValues values = new ConfigValues();
-        values.dataDir = dir.resolve("data");
-        values.dataLogDir = dir.resolve("log");
+        Path dataDir = dir.resolve("data");
+        Path dataLogDir = dir.resolve("log");
         List<String> told = new ArrayList<>();
 
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.equals(dir)).check(values);
+        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.equals(dir))
+                .check(dataDir, dataLogDir);
         // A writable version-2 is enough.
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("log")).check(values);
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), dir::equals).check(values);
+        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("log"))
+                .check(dataDir, dataLogDir);
+        new DirectoryRules((key, text) -> told.add(key + ": " + text), dir::equals).check(dataDir, dataLogDir);
         new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("version-2"))
-                .check(values);
+                .check(dataDir, dataLogDir);
 
         assertThat(told)
                 .containsExactly(
@@ -434,18 +435,16 @@ class ServerConfigTest {
 
     @Test
     void anUnwritableLockFileIsNamed() throws IOException {
-        ConfigValues values = new ConfigValues();
-        values.dataDir = dir;
         Path lock = dir.resolve("matriarch.lock");
         List<String> errors = new ArrayList<>();
         DirectoryRules rules = new DirectoryRules((key, text) -> errors.add(text), path -> !path.equals(lock));
 
-        rules.check(values);
+        rules.check(dir, null);
         Files.createFile(lock);
-        new DirectoryRules((key, text) -> errors.add(text), DirectoryRules::isUsable).check(values);
+        new DirectoryRules((key, text) -> errors.add(text), DirectoryRules::isUsable).check(dir, null);
         assertThat(errors).isEmpty();
 
-        rules.check(values);
+        rules.check(dir, null);
         assertThat(errors).singleElement().asString().contains(lock.toString(), "writable");
     }
 

@@ -8,7 +8,7 @@ import io.matriarch.core.request.ClientServiceConfig;
 import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
-import io.matriarch.server.config.ConfigKeys;
+import io.matriarch.server.config.AuditKeys;
 import io.matriarch.server.config.ServerConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ public final class CoreSetup {
                 .withRules(config.clientAccess().rules(), config.znodes())
                 .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
                 .withAudit(config.isAudited())
-                .withWriterReports(config.get(ConfigKeys.SESSION_RECORD_SIZE) > 0)
+                .withWriterReports(config.get(AuditKeys.SESSION_RECORD_SIZE) > 0)
                 .withBounds(ClientQueueLimits.DEFAULT.withThrottle(
                         config.floods()
                                 .outstandingRequests(

@@ -12,7 +12,7 @@ import io.matriarch.core.quorum.Member;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.client.ClientPort;
-import io.matriarch.server.config.ConfigKeys;
+import io.matriarch.server.config.AuditKeys;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.election.DatagramPort;
@@ -128,7 +128,7 @@ public final class ServerHost implements CoreLoop.Owner {
         this.transfers = new PendingTransfers(coreLoop);
         this.audit = new AuditLog(config.isAudited(), traces);
         this.sessionRecord =
-                SessionRecorder.in(config.self(), config.dataDir(), config.get(ConfigKeys.SESSION_RECORD_SIZE) * 1024L);
+                SessionRecorder.in(config.self(), config.dataDir(), config.get(AuditKeys.SESSION_RECORD_SIZE) * 1024L);
         traces.addListener(metrics::traced);
         this.diskSpace = DiskSpaceMonitor.monitor(config, metrics.registry(), transport.loop());
         this.storage = new StorageThread(

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and validates the lines {@code group.N=a:b:c} and {@code weight.N=w} (ELECTION-5.3). */
-final class GroupReader {
+final class GroupLines {
     /** Keeps sums of weights far from overflow. */
     private static final long MAX_WEIGHT = Integer.MAX_VALUE;
 
@@ -26,7 +26,7 @@ final class GroupReader {
     private final SortedMap<Long, Set<ServerId>> groups = new TreeMap<>();
     private final SortedMap<ServerId, Long> weights = new TreeMap<>();
 
-    GroupReader(Collection<MemberConfig> members, List<String> problems, List<String> warnings) {
+    GroupLines(Collection<MemberConfig> members, List<String> problems, List<String> warnings) {
         members.forEach(member -> this.members.put(member.sid(), member));
         this.problems = problems;
         this.warnings = warnings;

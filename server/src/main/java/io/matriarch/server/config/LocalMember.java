@@ -11,21 +11,33 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies this server among the members from its myid file, and validates its own line: role, client address and host addresses. */
-final class LocalMemberReader {
+final class LocalMember {
     private static final int MAX_MYID_BYTES = 100;
 
     private final Settings settings;
-    private final ConfigValues values;
     private final LocalHosts hosts;
+    private final @Nullable HostPort secure;
+    private @Nullable HostPort clientAddress;
+    private ServerId self = ServerConfig.STANDALONE_ID;
 
-    LocalMemberReader(Settings settings, ConfigValues values, LocalHosts hosts) {
+    LocalMember(Settings settings, LocalHosts hosts, @Nullable HostPort clientAddress, @Nullable HostPort secure) {
         this.settings = settings;
-        this.values = values;
         this.hosts = hosts;
+        this.clientAddress = clientAddress;
+        this.secure = secure;
+    }
+
+    ServerId id() {
+        return self;
+    }
+
+    /** Returns the client address in this server's line, or else the one from clientPort. */
+    @Nullable
+    HostPort clientAddress() {
+        return clientAddress;
     }
 
     /** Configures a standalone server. Its server line, if any, provides only the client address. */
@@ -37,31 +49,31 @@ final class LocalMemberReader {
     }
 
     /** Configures a member of an ensemble. */
-    void readMember() {
-        MemberConfig own = readMyid();
+    void readMember(List<MemberConfig> members) {
+        MemberConfig own = readMyid(members);
         if (own != null) {
-            values.self = own.sid();
+            self = own.sid();
             takeClientPart(own);
             checkPeerType(own);
             // A wildcard host means that the committed configuration can list this server at an address behind NAT.
             if (own.addresses().stream().anyMatch(MemberAddress::isWildcard)) {
-                values.set(ConfigKeys.LISTEN_ON_ALL, true);
+                settings.override(NetworkKeys.LISTEN_ON_ALL, true);
             }
-            if (!values.get(ConfigKeys.LISTEN_ON_ALL)) {
+            if (!settings.parsed(NetworkKeys.LISTEN_ON_ALL)) {
                 for (MemberAddress address : own.addresses()) {
                     checkPeerHost("server." + own.sid(), address.host());
                 }
             }
-        } else if (!values.members.isEmpty()) {
+        } else if (!members.isEmpty()) {
             // Use any valid id, so that an invalid myid causes no follow-up errors.
-            values.self = values.members.get(0).sid();
+            self = members.get(0).sid();
         }
         checkClientAddress(own);
     }
 
     /** Returns this server's line. Returns null after reporting a missing or invalid myid, or if the line could not be parsed. */
-    private @Nullable MemberConfig readMyid() {
-        Path dataDir = values.dataDir;
+    private @Nullable MemberConfig readMyid(List<MemberConfig> members) {
+        Path dataDir = settings.parsed(DataKeys.DATA_DIR).orElse(null);
         if (dataDir == null) {
             return null;
         }
@@ -94,7 +106,7 @@ final class LocalMemberReader {
                     .add(file + ":1: there is no line server." + sid + "; use the id of a server line, one of " + sids()
                             + ", or add that line on every server");
         }
-        return values.members.stream()
+        return members.stream()
                 .filter(member -> member.sid().equals(sid))
                 .findFirst()
                 .orElse(null);
@@ -123,11 +135,11 @@ final class LocalMemberReader {
         if (part == null) {
             return;
         }
-        HostPort fixed = values.clientAddress;
+        HostPort fixed = clientAddress;
         // Compat: clientPort without clientPortAddress accepts the host in the server line.
         boolean isRepeated = fixed == null
                 || (fixed.port() == part.port()
-                        && (fixed.host().equals(ConfigKeys.ANY_HOST)
+                        && (fixed.host().equals(HostName.ANY)
                                 || fixed.host().equals(part.host())
                                 || LocalHosts.isSameAddress(fixed.host(), part.host())));
         if (fixed != null && !isRepeated) {
@@ -136,31 +148,24 @@ final class LocalMemberReader {
                     "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":"
                             + fixed.port() + "; keep only one of them");
         }
-        values.clientAddress = part;
+        clientAddress = part;
     }
 
     private void checkPeerType(MemberConfig own) {
-        Setting peerType = settings.line(ConfigKeys.PEER_TYPE);
-        if (peerType == null) {
-            return;
-        }
-        String type = peerType.value().toLowerCase(Locale.ROOT);
-        if (!type.equals("participant") && !type.equals("observer")) {
-            settings.add(ConfigKeys.PEER_TYPE, "must be participant or observer");
-        } else if (type.equals("participant") != own.isParticipant()) {
+        if (settings.get(EnsembleKeys.PEER_TYPE, own.isParticipant()) != own.isParticipant()) {
             // Compat: the server line takes precedence.
-            settings.warnings()
-                    .add(peerType.problem("has no effect: the line server." + own.sid() + " specifies "
-                            + (own.isParticipant() ? "participant" : "observer")));
+            settings.warn(
+                    EnsembleKeys.PEER_TYPE,
+                    "has no effect: the line server." + own.sid() + " specifies "
+                            + (own.isParticipant() ? "participant" : "observer"));
         }
     }
 
     private void checkClientAddress(@Nullable MemberConfig own) {
-        HostPort client = values.clientAddress;
-        HostPort secure = values.secureClientAddress();
+        HostPort client = clientAddress;
         if (secure != null) {
             checkIsOurs(
-                    ConfigKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
+                    ClientTlsKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
         }
         if (client == null && secure == null) {
             settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
@@ -171,7 +176,7 @@ final class LocalMemberReader {
             checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {
             checkIsOurs(
-                    ConfigKeys.CLIENT_ADDRESS.name(), client.host(), "or remove the key to listen on all addresses");
+                    ClientKeys.CLIENT_ADDRESS.name(), client.host(), "or remove the key to listen on all addresses");
         }
     }
 
@@ -189,8 +194,8 @@ final class LocalMemberReader {
                 host,
                 "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
                         + " another server, myid is wrong");
-        int attempts = values.get(ConfigKeys.BIND_RETRIES);
-        if (error != null && (attempts == 0 || attempts > ConfigKeys.BIND_RETRIES.defaultValue())) {
+        int attempts = settings.parsed(NetworkKeys.BIND_RETRIES);
+        if (error != null && (attempts == 0 || attempts > NetworkKeys.BIND_RETRIES.defaultValue())) {
             settings.warn(key, error);
         } else if (error != null) {
             settings.add(key, error);

@@ -1,73 +1,47 @@
 package io.matriarch.server.config;
 
-import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the membership (server lines, groups, and whether the server is standalone) and the settings for connections between servers. */
-final class EnsembleReader {
+/** The members and groups that the server lines define, and the decision whether the server is standalone (ELECTION-5). */
+final class Membership {
     /** Compat: the server id is the first byte of a session id. */
     private static final long MAX_SID = 255;
 
     private final Settings settings;
-    private final ConfigValues values;
-    private final LocalMemberReader own;
+    private final List<MemberConfig> members = new ArrayList<>();
+    private final LocalMember own;
+    private @Nullable QuorumGroups groups;
 
-    EnsembleReader(Settings settings, ConfigValues values, LocalHosts hosts) {
+    /** Interprets the lines and reports their errors. dataDir, tickTime and the keys of {@link NetworkKeys} must already be parsed. */
+    Membership(Settings settings, LocalMember own) {
         this.settings = settings;
-        this.values = values;
-        this.own = new LocalMemberReader(settings, values, hosts);
-    }
-
-    /** Must run after dataDir and the static client address are read. This server's own line can override that address. */
-    void read() {
-        settings.parse(
-                ConfigKeys.TICK_TIME,
-                ConfigKeys.BIND_RETRIES,
-                ConfigKeys.CONNECT_TIMEOUT,
-                ConfigKeys.OPENING_TIMEOUT,
-                ConfigKeys.LISTEN_ON_ALL);
-        if (values.get(ConfigKeys.TICK_TIME) > ConfigKeys.MAX_TICK_MILLIS) {
-            settings.correct(ConfigKeys.TICK_TIME, ConfigKeys.MAX_TICK_MILLIS);
-        }
-        readAlgorithm();
+        this.own = own;
         readMembers();
-        int first = settings.problems().size();
-        readSecurity();
-        settings.attribute(Restriction.SECURITY_SETUP, first);
     }
 
-    private void readAlgorithm() {
-        Setting wanted = settings.line(ConfigKeys.ELECTION_ALGORITHM);
-        if (wanted == null) {
-            return;
-        }
-        for (ElectionAlgorithm algorithm : ElectionAlgorithm.values()) {
-            if (wanted.value().equals(String.valueOf(algorithm.number()))) {
-                values.leadership = values.leadership.withAlgorithm(algorithm);
-                return;
-            }
-        }
-        settings.problems().add(wanted.problem("must be from 0 to 3; the default is 3, fast leader election"));
+    /** Returns the members in the order of their lines; empty for a standalone server. */
+    List<MemberConfig> members() {
+        return members;
     }
 
-    /** Compat: a standalone server needs neither quorum key stores nor quorum JAAS sections. */
-    private void readSecurity() {
-        if (!values.members.isEmpty() || settings.memberSettings().size() > 1) {
-            values.quorumTls = TlsReader.readForServers(settings);
-            values.quorumSasl = new QuorumSaslReader(settings).read();
-            return;
-        }
-        for (Key<?> key : ConfigKeys.protective()) {
-            if (key.feature() == Key.Feature.ENSEMBLE
-                    && !settings.textOr(key.name(), "false").strip().equalsIgnoreCase("false")) {
-                settings.warn(key, "has no effect on a standalone server, which has no connections to other servers");
-            }
-        }
+    @Nullable
+    QuorumGroups groups() {
+        return groups;
+    }
+
+    /** Unlike {@link #members}, this also counts lines that could not be parsed. */
+    boolean isEnsemble() {
+        return !members.isEmpty() || settings.memberSettings().size() > 1;
     }
 
     private void readMembers() {
@@ -77,22 +51,21 @@ final class EnsembleReader {
             }
         }
         int first = settings.problems().size();
-        values.groups = new GroupReader(values.members, settings.problems(), settings.warnings())
-                .read(settings.memberSettings());
+        groups = new GroupLines(members, settings.problems(), settings.warnings()).read(settings.memberSettings());
         checkOnlyId();
         settings.attribute(Restriction.MEMBERSHIP, first);
-        boolean mayBeAlone = settings.get(ConfigKeys.STANDALONE);
+        boolean mayBeAlone = settings.get(EnsembleKeys.STANDALONE);
 
         if (settings.memberSettings().isEmpty()) {
             if (!mayBeAlone) {
                 settings.add(
-                        ConfigKeys.STANDALONE,
+                        EnsembleKeys.STANDALONE,
                         "an ensemble needs at least one server line; add one, or set this key" + " to true");
             }
             own.readStandalone(null);
         } else if (isOneParticipantAlone() && mayBeAlone) {
-            own.readStandalone(values.members.get(0));
-            values.members.clear();
+            own.readStandalone(members.get(0));
+            members.clear();
         } else {
             readEnsemble(mayBeAlone);
         }
@@ -118,10 +91,11 @@ final class EnsembleReader {
     private void readMember(Setting setting) {
         try {
             ServerId sid = new ServerId(Long.parseLong(setting.key().substring("server.".length())));
-            MemberConfig member = MemberConfig.parse(sid, ElectionRules.lineOf(values, setting.value()));
-            values.members.add(member);
+            MemberConfig member = MemberConfig.parse(
+                    sid, ElectionRules.lineOf(settings.parsed(NetworkKeys.ELECTION_ALGORITHM), setting.value()));
+            members.add(member);
             checkHosts(setting, member);
-            if (member.addresses().size() > 1 && !settings.get(ConfigKeys.MULTI_ADDRESS)) {
+            if (member.addresses().size() > 1 && !settings.get(NetworkKeys.MULTI_ADDRESS)) {
                 settings.problems()
                         .add(setting.problem("multiple addresses separated by | require multiAddress.enabled=true"
                                 + " (and no server older than ZooKeeper 3.6)"));
@@ -135,11 +109,11 @@ final class EnsembleReader {
             settings.problems()
                     .add(setting.problem("the suffix after 'server.' must be the server id, a number from 0 to 255"));
         } catch (MalformedException e) {
-            settings.problems().add(setting.problem(e.getMessage() + Key.remedyFor(setting.value())));
+            settings.problems().add(setting.problem(e.getMessage() + Syntax.remedyFor(setting.value())));
         }
     }
 
-    /** Only warns. {@link LocalMemberReader} rejects the hosts on which this server must listen. */
+    /** Only warns. {@link LocalMember} rejects the hosts on which this server must listen. */
     private void checkHosts(Setting setting, MemberConfig member) {
         HostPort client = member.client();
         Stream.concat(
@@ -154,30 +128,31 @@ final class EnsembleReader {
     /** A server line that cannot be parsed also counts as a member. */
     private boolean isOneParticipantAlone() {
         return settings.memberSettings().size() == 1
-                && values.members.size() == 1
-                && values.members.get(0).isParticipant();
+                && members.size() == 1
+                && members.get(0).isParticipant();
     }
 
     private void readEnsemble(boolean mayBeAlone) {
-        readLimit(ConfigKeys.INIT_LIMIT);
-        readLimit(ConfigKeys.SYNC_LIMIT);
-        own.readMember();
-        if (values.leadership.algorithm().isOverDatagrams()) {
-            settings.warn(ConfigKeys.ELECTION_ALGORITHM, ElectionRules.purpose());
+        EnsembleKeys.requireLimit(settings, EnsembleKeys.INIT_LIMIT);
+        EnsembleKeys.requireLimit(settings, EnsembleKeys.SYNC_LIMIT);
+        own.readMember(members);
+        if (settings.parsed(NetworkKeys.ELECTION_ALGORITHM).isOverDatagrams()) {
+            settings.warn(NetworkKeys.ELECTION_ALGORITHM, ElectionRules.purpose());
         }
         warnOfHostlessClientPart();
-        long participants =
-                values.members.stream().filter(MemberConfig::isParticipant).count();
-        boolean isEachRead = values.members.size()
+        long participants = members.stream().filter(MemberConfig::isParticipant).count();
+        boolean isEachRead = members.size()
                 == settings.memberSettings().stream()
                         .filter(line -> line.key().startsWith("server."))
                         .count();
-        if (mayBeAlone && participants == 1 && values.members.size() > 1 && isEachRead) {
+        if (mayBeAlone && participants == 1 && members.size() > 1 && isEachRead) {
             settings.problems()
                     .add(settings.file() + ": a single participant with observers requires standaloneEnabled=false");
         }
         readOracle(participants);
-        if (participants == 2 && values.groups == null && values.oracleFile == null) {
+        if (participants == 2
+                && groups == null
+                && settings.parsed(EnsembleKeys.ORACLE_PATH).isEmpty()) {
             settings.warnings()
                     .add(settings.file() + ": an ensemble of two participants tolerates no failure; three"
                             + " participants tolerate one");
@@ -185,14 +160,14 @@ final class EnsembleReader {
     }
 
     private void readOracle(long participants) {
-        values.oracleFile = new PathSettingReader(settings).readFile(ConfigKeys.ORACLE_PATH);
-        if (values.oracleFile == null) {
+        if (settings.get(EnsembleKeys.ORACLE_PATH).isEmpty()) {
             return;
         }
-        if (values.groups != null) {
+        if (groups != null) {
             // Compat: the groups decide.
-            settings.warn(ConfigKeys.ORACLE_PATH, "has no effect with groups; remove either the oracle or the groups");
-            values.oracleFile = null;
+            settings.warn(
+                    EnsembleKeys.ORACLE_PATH, "has no effect with groups; remove either the oracle or the groups");
+            settings.override(EnsembleKeys.ORACLE_PATH, Optional.empty());
         } else if (participants != 2) {
             // Compat: as in ZooKeeper, a majority decides in this case.
             settings.warnings()
@@ -203,27 +178,15 @@ final class EnsembleReader {
 
     /** Only warns. The configuration text must stay identical to ZooKeeper's, because members compare it. */
     private void warnOfHostlessClientPart() {
-        for (MemberConfig member : values.members) {
+        for (MemberConfig member : members) {
             HostPort client = member.client();
-            if (client != null && client.host().equals(ConfigKeys.ANY_HOST)) {
+            if (client != null && client.host().equals(HostName.ANY)) {
                 settings.warn(
                         "server." + member.sid(),
                         "clients that read /zookeeper/config will see the address " + client.host() + ":"
                                 + client.port() + "; add the host before the client port on every server line");
                 return;
             }
-        }
-    }
-
-    private void readLimit(Key<Integer> key) {
-        if (!settings.has(key)) {
-            settings.problems()
-                    .add(settings.file() + ": " + key
-                            + " is missing; an ensemble requires it, as a number of ticks of at least 1");
-        }
-        int most = Integer.MAX_VALUE / Math.max(1, values.get(ConfigKeys.TICK_TIME));
-        if (settings.get(key) > most) {
-            settings.correct(key, most);
         }
     }
 }

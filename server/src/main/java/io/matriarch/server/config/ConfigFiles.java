@@ -7,20 +7,26 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Reads zoo.cfg and its optional dynamic configuration file, and classifies each key as supported, ignored or unknown. */
-final class FilesReader {
+final class ConfigFiles {
     private final Settings settings;
+    private long version;
 
-    FilesReader(Settings settings) {
+    ConfigFiles(Settings settings) {
         this.settings = settings;
     }
 
     /** Returns false if zoo.cfg cannot be read, in which case nothing else can be checked. */
-    boolean read(ConfigValues values) {
+    boolean read() {
         if (!readFile(settings.file(), false)) {
             return false;
         }
-        readDynamicFile(values);
+        readDynamicFile();
         return true;
+    }
+
+    /** Returns the version in the name of the dynamic configuration file, or 0. */
+    long version() {
+        return version;
     }
 
     private boolean readFile(Path file, boolean isDynamic) {
@@ -91,14 +97,14 @@ final class FilesReader {
                 + (nearest != null ? "did you mean " + nearest + "?" : "check the spelling");
     }
 
-    private void readDynamicFile(ConfigValues values) {
-        Path file = new PathSettingReader(settings).readFile(ConfigKeys.DYNAMIC_FILE);
+    private void readDynamicFile() {
+        Path file = settings.get(EnsembleKeys.DYNAMIC_FILE).orElse(null);
         if (file == null) {
             return;
         }
         if (!settings.memberSettings().isEmpty()) {
             settings.add(
-                    ConfigKeys.DYNAMIC_FILE,
+                    EnsembleKeys.DYNAMIC_FILE,
                     "server lines must be either in this file or in the dynamic configuration" + " file, not in both");
         }
         if (!readFile(file, true)) {
@@ -108,7 +114,7 @@ final class FilesReader {
             // Deviation: ZooKeeper starts standalone in this case, with the ensemble's data.
             settings.refuse(
                     Restriction.MEMBERSHIP,
-                    ConfigKeys.DYNAMIC_FILE,
+                    EnsembleKeys.DYNAMIC_FILE,
                     "the file lists no servers, which can happen after a full disk; restore it, or copy it from"
                             + " another server");
         }
@@ -116,10 +122,10 @@ final class FilesReader {
         String suffix = name.substring(name.lastIndexOf('.') + 1);
         if (name.contains(".dynamic.")) {
             try {
-                values.configVersion = Long.parseUnsignedLong(suffix, 16);
+                version = Long.parseUnsignedLong(suffix, 16);
             } catch (NumberFormatException e) {
                 settings.warn(
-                        ConfigKeys.DYNAMIC_FILE,
+                        EnsembleKeys.DYNAMIC_FILE,
                         "the file name does not end with a hexadecimal configuration version; using version 0");
             }
         }
