@@ -10,6 +10,7 @@ import io.matriarch.server.internal.inspection.DataDirectories;
 import io.matriarch.server.metrics.BackupMetrics;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -189,8 +190,7 @@ final class DatabaseCommands {
             if (!isSent) {
                 open.close();
             }
-            return answer.with("last_zxid", "0x" + Long.toHexString(zxid.value()))
-                    .with("snapshot_size", Long.toString(size));
+            return answer.with("last_zxid", Hex.of(zxid.value())).with("snapshot_size", Long.toString(size));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

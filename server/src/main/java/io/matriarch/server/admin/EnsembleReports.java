@@ -9,6 +9,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.text.Hex;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
@@ -91,7 +92,7 @@ final class EnsembleReports {
         fields.put("election_address", addressView(member.electionAddresses()));
         fields.put("client_address", text(state.clientAddress()));
         fields.put("voting", member.isParticipant());
-        fields.put("last_zxid", "0x" + Long.toHexString(last.value()));
+        fields.put("last_zxid", Hex.of(last.value()));
         fields.put("zab_epoch", last.epoch());
         fields.put("zab_counter", last.counter());
         fields.put("zabstate", status.phase());

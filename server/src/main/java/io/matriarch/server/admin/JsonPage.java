@@ -1,5 +1,6 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.wire.text.Escapes;
 import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class JsonPage {
         } else if (value == null || value instanceof Boolean || isFinite(value)) {
             text.append(value);
         } else {
-            quote(value.toString());
+            Escapes.appendJson(text, value.toString());
         }
     }
 
@@ -48,7 +49,7 @@ final class JsonPage {
         String separator = "{";
         for (Map.Entry<?, ?> field : map.entrySet()) {
             text.append(separator).append(inner);
-            quote(String.valueOf(field.getKey()));
+            Escapes.appendJson(text, String.valueOf(field.getKey()));
             text.append(" : ");
             value(field.getValue(), inner);
             separator = ",";
@@ -63,26 +64,5 @@ final class JsonPage {
             text.append(each.hasNext() ? ", " : " ");
         }
         text.append(']');
-    }
-
-    private void quote(String value) {
-        text.append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            switch (c) {
-                case '"', '\\' -> text.append('\\').append(c);
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
-                default -> {
-                    if (c < ' ') {
-                        text.append(String.format("\\u%04X", (int) c));
-                    } else {
-                        text.append(c);
-                    }
-                }
-            }
-        }
-        text.append('"');
     }
 }

@@ -5,6 +5,7 @@ import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.SessionRecordFiles;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ final class SessionRecordCommand {
                         .map(SessionRecordCommand::fields)
                         .toList());
         if (next != null) {
-            page.put("next", "0x" + Long.toHexString(next));
+            page.put("next", Hex.of(next));
         }
         return page;
     }
@@ -87,8 +88,8 @@ final class SessionRecordCommand {
 
     private static Map<String, Object> fields(SessionClient entry) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("session_id", "0x" + Long.toHexString(entry.sessionId()));
-        fields.put("after_zxid", "0x" + Long.toHexString(entry.after().value()));
+        fields.put("session_id", Hex.of(entry.sessionId()));
+        fields.put("after_zxid", Hex.of(entry.after().value()));
         fields.put("cxid", entry.xid());
         fields.put("time", entry.timeMillis());
         fields.put("address", entry.address());

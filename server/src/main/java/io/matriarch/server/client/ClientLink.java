@@ -22,6 +22,7 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.client.WatchEvent;
+import io.matriarch.wire.text.Hex;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -571,9 +572,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     private String describe() {
         String address = RemoteAddress.of(conduit.remoteAddress());
-        return sessionId == 0
-                ? "a client at " + address
-                : "session 0x" + Long.toHexString(sessionId) + " at " + address;
+        return sessionId == 0 ? "a client at " + address : "session " + Hex.of(sessionId) + " at " + address;
     }
 
     long sessionId() {

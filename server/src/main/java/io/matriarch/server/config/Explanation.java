@@ -20,14 +20,4 @@ interface Explanation {
     static String time(long millis) {
         return millis % 1000 == 0 && millis > 0 ? millis / 1000 + " s" : millis + " ms";
     }
-
-    /** Formats a size in the largest unit that is exact. */
-    static String bytes(long count) {
-        for (int shift : new int[] {30, 20, 10}) {
-            if (count >= 1L << shift && count % (1L << shift) == 0) {
-                return (count >> shift) + " " + "KMG".charAt(shift / 10 - 1) + "iB";
-            }
-        }
-        return count + " bytes";
-    }
 }

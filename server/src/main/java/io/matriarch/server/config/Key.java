@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.internal.Internal;
+import io.matriarch.wire.text.Sizes;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -356,9 +357,9 @@ public final class Key<T> {
         long size = number.longValue() * (unit.equals("KiB") ? 1024 : 1);
         return template.replace("{}", value.toString())
                 .replace("{time}", Explanation.time(number.longValue() * (unit.equals("ticks") ? tickMillis : 1)))
-                .replace("{bytes}", Explanation.bytes(size))
+                .replace("{bytes}", Sizes.exact(size))
                 .replace("{half}", Long.toString(number.longValue() / 2))
-                .replace("{half bytes}", Explanation.bytes(size / 2));
+                .replace("{half bytes}", Sizes.exact(size / 2));
     }
 
     /** Returns the name, for use in messages. */

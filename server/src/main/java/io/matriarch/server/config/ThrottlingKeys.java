@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.request.ThrottleRules;
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.wire.text.Sizes;
 
 /** The settings that throttle requests and new connections (SURFACE-1.3, CLIENT-17). */
 final class ThrottlingKeys {
@@ -180,8 +181,8 @@ final class ThrottlingKeys {
                     ThrottleRules rules = config.floods().requests();
                     yield rules.largeBytes() < 0
                             ? "large requests are not throttled"
-                            : "outstanding requests larger than " + Explanation.bytes(rules.largeBytes())
-                                    + " are limited to " + Explanation.bytes(rules.largeBytesInAll())
+                            : "outstanding requests larger than " + Sizes.exact(rules.largeBytes())
+                                    + " are limited to " + Sizes.exact(rules.largeBytesInAll())
                                     + " in total; exceeding the limit closes the connection";
                 }
                 case BUCKET -> {

@@ -180,10 +180,6 @@ public record ZnodeChange(
         StringBuilder text = new StringBuilder(entry.id().scheme() + ":");
         text.append("digest".equals(entry.id().scheme()) ? id.replaceFirst("(?s):.*", ":***") : id)
                 .append(':');
-        int[] bits = {Permission.CREATE, Permission.DELETE, Permission.READ, Permission.WRITE, Permission.ADMIN};
-        for (int i = 0; i < bits.length; i++) {
-            text.append((entry.perms() & bits[i]) == 0 ? "" : "cdrwa".substring(i, i + 1));
-        }
-        return text.toString();
+        return text.append(Permission.letters(entry.perms())).toString();
     }
 }

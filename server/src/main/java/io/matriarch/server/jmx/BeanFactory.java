@@ -14,6 +14,7 @@ import io.matriarch.server.metrics.Readings;
 import io.matriarch.server.metrics.SecurityMeter;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.text.Hex;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -250,9 +251,7 @@ final class BeanFactory {
 
     private @Nullable String lastZxid() {
         StatusSnapshot status = sample().status();
-        return status == null
-                ? null
-                : "0x" + Long.toHexString(status.lastApplied().value());
+        return status == null ? null : Hex.of(status.lastApplied().value());
     }
 
     private <T> @Nullable T status(Function<PeerStatus, @Nullable T> value) {

@@ -2,6 +2,7 @@ package io.matriarch.server.json;
 
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Escapes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * kinds and fields.
  */
 public final class JsonLine {
-    private static final char[] HEX = "0123456789abcdef".toCharArray();
-
     private JsonLine() {}
 
     /**
@@ -58,19 +57,19 @@ public final class JsonLine {
 
     private static void value(StringBuilder line, @Nullable Object value) {
         if (value instanceof Zxid zxid) {
-            text(line, zxid.toString());
+            Escapes.appendAsciiJson(line, zxid.toString());
         } else if (value instanceof ServerId sid) {
             line.append(sid.value());
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             line.append(value);
         } else if (value instanceof Enum<?> constant) {
-            text(line, constant.name());
+            Escapes.appendAsciiJson(line, constant.name());
         } else if (value instanceof Collection<?> many) {
             list(line, many);
         } else if (value instanceof Record nested) {
             object(line, nested);
         } else {
-            text(line, value.toString());
+            Escapes.appendAsciiJson(line, value.toString());
         }
     }
 
@@ -102,24 +101,5 @@ public final class JsonLine {
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalArgumentException("only public records can be written: " + entry.getClass(), e);
         }
-    }
-
-    private static void text(StringBuilder line, String text) {
-        line.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                line.append('\\').append(c);
-            } else if (c < ' ' || c > '~') {
-                line.append("\\u")
-                        .append(HEX[c >> 12])
-                        .append(HEX[c >> 8 & 15])
-                        .append(HEX[c >> 4 & 15])
-                        .append(HEX[c & 15]);
-            } else {
-                line.append(c);
-            }
-        }
-        line.append('"');
     }
 }

@@ -1,8 +1,8 @@
 package io.matriarch.server.internal.disk;
 
+import io.matriarch.wire.text.Sizes;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +36,8 @@ public record DiskUsage(Path directory, long sizeBytes, long usedBytes, long ava
             return null;
         }
         return "low disk space: the disk of " + directory + " is " + usedPercent() + " % full, with "
-                + megabytes(availableBytes) + " available"
-                + (isFull ? "" : ", and a snapshot takes " + megabytes(snapshotBytes))
+                + Sizes.disk(availableBytes) + " available"
+                + (isFull ? "" : ", and a snapshot takes " + Sizes.disk(snapshotBytes))
                 + ". The server stops when it cannot write its log. Run 'matriarch purge', or free or add disk space";
-    }
-
-    private static String megabytes(long bytes) {
-        return String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }
 }

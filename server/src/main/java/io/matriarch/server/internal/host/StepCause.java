@@ -5,6 +5,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,6 @@ final class StepCause {
     }
 
     private static String operation(int opcode, long sessionId) {
-        return OpCode.name(opcode) + " of session 0x" + Long.toHexString(sessionId);
+        return OpCode.name(opcode) + " of session " + Hex.of(sessionId);
     }
 }

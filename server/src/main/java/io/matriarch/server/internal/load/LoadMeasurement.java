@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.load;
 
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -97,7 +98,7 @@ public final class LoadMeasurement {
     public LoadReport finish(long durationMicros) {
         List<LoadReport.Row> connections = new ArrayList<>();
         clients.finish(ROWS_PER_MEASURE).forEach((client, usage) -> {
-            String session = client.sessionId() == 0 ? "" : "0x" + Long.toHexString(client.sessionId());
+            String session = client.sessionId() == 0 ? "" : Hex.of(client.sessionId());
             connections.add(new LoadReport.Row(client.address(), session, usage));
         });
         return new LoadReport(durationMicros, total, connections, rows(hosts), rows(paths), rows(subtrees));

@@ -5,6 +5,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.text.Hex;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -63,7 +64,7 @@ public final class AuditLog {
     public void record(AuditedChange change) {
         AuditedChange.Client client = change.client();
         StringBuilder line = new StringBuilder();
-        field(line, "session", "0x" + Long.toHexString(change.sessionId()));
+        field(line, "session", Hex.of(change.sessionId()));
         field(line, "user", client == null ? SERVER_USER : usersOf(client.identities()));
         field(line, "ip", client == null ? null : client.address());
         field(line, "operation", operationOf(change.opcode()));
@@ -159,15 +160,8 @@ public final class AuditLog {
         return acl == null
                 ? null
                 : acl.stream()
-                        .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":" + permissions(entry.perms()))
+                        .map(entry ->
+                                entry.id().scheme() + ":" + entry.id().id() + ":" + Permission.letters(entry.perms()))
                         .collect(Collectors.joining());
-    }
-
-    private static String permissions(int perms) {
-        return ((perms & Permission.CREATE) != 0 ? "c" : "")
-                + ((perms & Permission.DELETE) != 0 ? "d" : "")
-                + ((perms & Permission.READ) != 0 ? "r" : "")
-                + ((perms & Permission.WRITE) != 0 ? "w" : "")
-                + ((perms & Permission.ADMIN) != 0 ? "a" : "");
     }
 }

@@ -7,6 +7,7 @@ import io.matriarch.core.session.Expiry;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.EphemeralList;
 import io.matriarch.server.internal.inspection.ReportLimit;
+import io.matriarch.wire.text.Hex;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -77,7 +78,7 @@ final class DumpCommand {
         // Only the leader tracks the expiry times of global sessions.
         Map<Long, Integer> timeouts = new TreeMap<>(sessions);
         text.line("Global Sessions(" + timeouts.size() + "):");
-        timeouts.forEach((id, millis) -> text.line(hex(id) + "\t" + millis + "ms"));
+        timeouts.forEach((id, millis) -> text.line(Hex.of(id) + "\t" + millis + "ms"));
     }
 
     private void expiries(String title, List<Expiry> expiries) {
@@ -85,14 +86,14 @@ final class DumpCommand {
         text.line(title + " (" + expiries.size() + ")/(" + all + "):");
         for (Expiry expiry : expiries) {
             text.line(expiry.sessions().size() + " expire at " + date(expiry.atNanos()) + ":");
-            expiry.sessions().forEach(id -> text.line("\t" + hex(id)));
+            expiry.sessions().forEach(id -> text.line("\t" + Hex.of(id)));
         }
     }
 
     private void ephemerals(EphemeralList list) {
         text.line("Sessions with Ephemerals (" + list.owners() + "):");
         list.paths().forEach((owner, paths) -> {
-            text.line(hex(owner) + ":");
+            text.line(Hex.of(owner) + ":");
             paths.forEach(path -> text.indented(path));
         });
         text.omit((long) list.omitted() + list.owners() - list.paths().size());
@@ -108,16 +109,12 @@ final class DumpCommand {
         text.line("Connections Sets (" + bySecond.size() + ")/(" + connections.size() + "):");
         bySecond.forEach((second, lines) -> {
             text.line(lines.size() + " expire at " + date(now.plusMillis(1000 * second)) + ":");
-            lines.forEach(line -> text.line("\tip: " + line.address() + " sessionId: " + hex(line.sessionId())));
+            lines.forEach(line -> text.line("\tip: " + line.address() + " sessionId: " + Hex.of(line.sessionId())));
         });
     }
 
     private String date(long atNanos) {
         long millis = now.wallMillis() + TimeUnit.NANOSECONDS.toMillis(atNanos - now.nanos());
         return DATE.format(Instant.ofEpochMilli(millis).atZone(zone));
-    }
-
-    private static String hex(long id) {
-        return "0x" + Long.toHexString(id);
     }
 }

@@ -3,6 +3,7 @@ package io.matriarch.server.internal.words;
 import io.matriarch.core.request.WatchList;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.server.internal.inspection.ReportLimit;
+import io.matriarch.wire.text.Hex;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -31,7 +32,7 @@ final class WatchCommands {
     /** Formats each session id once. */
     private static IntFunction<String> sessionsOf(WatchList list) {
         Map<Long, String> texts = new HashMap<>();
-        return index -> texts.computeIfAbsent(list.sessionId(index), id -> "0x" + Long.toHexString(id));
+        return index -> texts.computeIfAbsent(list.sessionId(index), id -> Hex.of(id));
     }
 
     /** Writes a line for each run of equal keys, and an indented line for each watch. */
