@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class AdminKeys {
-
     static final Section SECTION = new Section("Admin port", Feature.ADMIN_PORT, Effect.PORT);
 
     static final Key<Boolean> ADMIN_ENABLED = SECTION.boolOrDefault("admin.enableServer", true)

@@ -65,8 +65,8 @@ final class AuthProviders {
                     ZOOKEEPER_PACKAGE + "DigestAuthenticationProvider",
                     ZOOKEEPER_PACKAGE + "IPAuthenticationProvider" -> {}
             case ZOOKEEPER_PACKAGE + "SASLAuthenticationProvider" -> {
-                String anybody = settings.get(ClientSaslKeys.ANY_SASL_USER);
-                schemes = schemes.with(SASL, new SaslScheme(anybody.isEmpty() ? null : anybody));
+                String wildcardId = settings.get(ClientSaslKeys.ANY_SASL_USER);
+                schemes = schemes.with(SASL, new SaslScheme(wildcardId.isEmpty() ? null : wildcardId));
             }
             case ZOOKEEPER_PACKAGE + "EnsembleAuthenticationProvider" ->
                 rules = rules.withEnsembles(settings.get(AuthenticationKeys.ENSEMBLE_NAMES));
@@ -98,18 +98,24 @@ final class AuthProviders {
     /** Instantiates the custom scheme whose class {@code key} names. Returns null after reporting an error. */
     private @Nullable AuthenticationScheme load(String key, String name) {
         try {
-            Object made = Class.forName(name, true, AuthProviders.class.getClassLoader())
+            Object instance = Class.forName(name, true, AuthProviders.class.getClassLoader())
                     .getConstructor()
                     .newInstance();
-            if (made instanceof AuthenticationScheme scheme) {
+            if (instance instanceof AuthenticationScheme scheme) {
                 return scheme;
             }
-            settings.add(key, isOfApache(made.getClass()) ? ofApache() : "is not an authentication scheme; " + REMEDY);
+            settings.add(
+                    key,
+                    dependsOnZooKeeper(instance.getClass())
+                            ? zooKeeperDependencyError()
+                            : "is not an authentication scheme; " + REMEDY);
         } catch (ClassNotFoundException e) {
             settings.add(key, "class not found; add its jar to the server's class path");
         } catch (NoClassDefFoundError e) {
-            boolean isOfApache = String.valueOf(e.getMessage()).startsWith("org/apache/zookeeper/");
-            settings.add(key, isOfApache ? ofApache() : "depends on a missing class: " + e.getMessage());
+            boolean dependsOnZooKeeper = String.valueOf(e.getMessage()).startsWith("org/apache/zookeeper/");
+            settings.add(
+                    key,
+                    dependsOnZooKeeper ? zooKeeperDependencyError() : "depends on a missing class: " + e.getMessage());
         } catch (ReflectiveOperationException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             settings.add(key, "cannot be instantiated with a public no-argument constructor: " + cause);
@@ -117,11 +123,11 @@ final class AuthProviders {
         return null;
     }
 
-    private static String ofApache() {
+    private static String zooKeeperDependencyError() {
         return "depends on internal classes of the ZooKeeper server, which Matriarch does not have; " + REMEDY;
     }
 
-    private static boolean isOfApache(Class<?> type) {
+    private static boolean dependsOnZooKeeper(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             for (Class<?> implemented : each.getInterfaces()) {
                 if (implemented.getName().startsWith("org.apache.zookeeper.")) {

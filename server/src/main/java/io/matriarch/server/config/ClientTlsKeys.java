@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of TLS for clients (SURFACE-9). */
 final class ClientTlsKeys {
-
     static final Section PORTS = new Section("Security", Feature.ALWAYS);
 
     static final Key<Integer> SECURE_PORT = PORTS.clientPort("secureClientPort")

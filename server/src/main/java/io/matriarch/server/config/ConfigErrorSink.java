@@ -11,7 +11,7 @@ interface ConfigErrorSink {
     }
 
     /** Reports a probable mistake with which ZooKeeper runs. It is an error only in a configuration that is built in code. */
-    default void addDoubt(String key, String text) {
+    default void addProbableMistake(String key, String text) {
         add(key, text);
     }
 

@@ -29,63 +29,63 @@ final class ConfigRules {
     }
 
     /** With {@code isDataDirRefused}, dataDir is absent after an earlier error, and the directories are not checked. */
-    static void check(ServerConfig config, boolean isDataDirRefused, ConfigErrorSink complaints) {
+    static void check(ServerConfig config, boolean isDataDirRefused, ConfigErrorSink errors) {
         if (!isDataDirRefused) {
-            new DirectoryRules(complaints, DirectoryRules::isUsable)
+            new DirectoryRules(errors, DirectoryRules::isUsable)
                     .check(
                             config.get(DataKeys.DATA_DIR).orElse(null),
                             config.get(DataKeys.DATA_LOG_DIR).orElse(null));
         }
-        checkNumbers(config, complaints);
-        checkSessionTimeouts(config, complaints);
-        checkMembers(config, complaints);
-        ElectionRules.check(config, complaints);
-        new PortRules(config, complaints).check();
+        checkNumbers(config, errors);
+        checkSessionTimeouts(config, errors);
+        checkMembers(config, errors);
+        ElectionRules.check(config, errors);
+        new PortRules(config, errors).check();
         for (String word : config.fourLetterWords()) {
             if (!word.equals("*") && word.length() != 4) {
-                complaints.add(
+                errors.add(
                         ClientKeys.FOUR_LETTER_WORDS,
                         "'" + word + "' is not a four-letter word; use * to allow" + " all");
             }
         }
     }
 
-    private static void checkNumbers(ServerConfig config, ConfigErrorSink complaints) {
+    private static void checkNumbers(ServerConfig config, ConfigErrorSink errors) {
         if (isTickValid(config) && !config.isStandalone()) {
-            checkTicks(EnsembleKeys.INIT_LIMIT, config, complaints);
-            checkTicks(EnsembleKeys.SYNC_LIMIT, config, complaints);
+            checkTicks(EnsembleKeys.INIT_LIMIT, config, errors);
+            checkTicks(EnsembleKeys.SYNC_LIMIT, config, errors);
         }
         for (Key<?> key : ConfigKeys.all()) {
             String error = key.validate(config.get(key));
             if (error != null) {
-                complaints.add(key, error);
+                errors.add(key, error);
             }
         }
-        checkPort(ClientKeys.CLIENT_PORT, config.clientAddress().orElse(null), complaints);
-        checkPort(ClientTlsKeys.SECURE_PORT, config.secureClientAddress(), complaints);
+        checkPort(ClientKeys.CLIENT_PORT, config.clientAddress().orElse(null), errors);
+        checkPort(ClientTlsKeys.SECURE_PORT, config.secureClientAddress(), errors);
     }
 
     private static boolean isTickValid(ServerConfig config) {
         return EnsembleKeys.TICK_TIME.rangeError(config.get(EnsembleKeys.TICK_TIME)) == null;
     }
 
-    private static void checkPort(Key<Integer> key, @Nullable HostPort address, ConfigErrorSink complaints) {
+    private static void checkPort(Key<Integer> key, @Nullable HostPort address, ConfigErrorSink errors) {
         String error = address == null ? null : key.rangeError(address.port());
         if (error != null) {
-            complaints.add(key, error);
+            errors.add(key, error);
         }
     }
 
-    private static void checkTicks(Key<Integer> key, ServerConfig config, ConfigErrorSink complaints) {
+    private static void checkTicks(Key<Integer> key, ServerConfig config, ConfigErrorSink errors) {
         int ticks = config.get(key);
         int tickMillis = config.get(EnsembleKeys.TICK_TIME);
         int most = Integer.MAX_VALUE / tickMillis;
         if (ticks < 1 || ticks > most) {
-            complaints.add(key, "must be from 1 to " + most + ", in ticks of " + tickMillis + " ms");
+            errors.add(key, "must be from 1 to " + most + ", in ticks of " + tickMillis + " ms");
         }
     }
 
-    private static void checkSessionTimeouts(ServerConfig config, ConfigErrorSink complaints) {
+    private static void checkSessionTimeouts(ServerConfig config, ConfigErrorSink errors) {
         if (!isTickValid(config)) {
             return;
         }
@@ -95,7 +95,7 @@ final class ConfigRules {
                 Key<?> key = given == config.get(ClientKeys.MIN_SESSION_TIMEOUT)
                         ? ClientKeys.MIN_SESSION_TIMEOUT
                         : ClientKeys.MAX_SESSION_TIMEOUT;
-                complaints.add(key, "must be at least 1 ms, or -1 for the default");
+                errors.add(key, "must be at least 1 ms, or -1 for the default");
                 return;
             }
         }
@@ -105,14 +105,14 @@ final class ConfigRules {
             Key<?> key = config.get(ClientKeys.MAX_SESSION_TIMEOUT) >= 0
                     ? ClientKeys.MAX_SESSION_TIMEOUT
                     : ClientKeys.MIN_SESSION_TIMEOUT;
-            complaints.add(
+            errors.add(
                     key,
                     "maxSessionTimeout is " + max + " ms and must not be less than minSessionTimeout, " + min
                             + " ms (defaults: 20 and 2 times tickTime)");
         }
     }
 
-    private static void checkMembers(ServerConfig config, ConfigErrorSink complaints) {
+    private static void checkMembers(ServerConfig config, ConfigErrorSink errors) {
         if (config.isStandalone()) {
             return;
         }
@@ -122,28 +122,28 @@ final class ConfigRules {
             String key = "server." + member.sid();
             hasParticipant |= member.isParticipant();
             if (!sids.add(member.sid())) {
-                complaints.add(key, "another line already uses this id; ids must be unique");
+                errors.add(key, "another line already uses this id; ids must be unique");
             }
-            checkOpening(key, member, complaints);
+            checkOpening(key, member, errors);
         }
         if (!hasParticipant) {
-            complaints.add(
+            errors.add(
                     "server." + config.membersAsListed().get(0).sid(),
                     "all members are observers; at least one must be a" + " participant");
         }
         if (!sids.contains(config.self())) {
-            complaints.add("myid", "this server's id " + config.self() + " has no server." + config.self() + " line");
+            errors.add("myid", "this server's id " + config.self() + " has no server." + config.self() + " line");
         }
     }
 
     /** All election addresses of a server must fit in the initial message of an election connection (ELECTION-1.2). */
-    private static void checkOpening(String key, MemberConfig member, ConfigErrorSink complaints) {
+    private static void checkOpening(String key, MemberConfig member, ConfigErrorSink errors) {
         int length = -1;
         for (HostPort address : member.electionAddresses()) {
             length += Bytes.utf8(address.toString()).length() + 1;
         }
         if (length > InitialMessage.MAX_TEXT_BYTES) {
-            complaints.add(
+            errors.add(
                     key,
                     "its election addresses take " + length + " bytes as text; at most " + InitialMessage.MAX_TEXT_BYTES
                             + " are allowed");

@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** The settings of the data directories, the transaction log and snapshots. */
 final class DataKeys {
-
     static final Section SECTION = new Section("Data", Feature.ALWAYS);
 
     static final Key<Optional<Path>> DATA_DIR = SECTION.path("dataDir", PathSyntax.DIRECTORY)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryRules {
     static final String VERSIONED = "version-2";
 
-    private final ConfigErrorSink complaints;
+    private final ConfigErrorSink errors;
     private final Predicate<Path> isUsable;
 
     /**
@@ -18,8 +18,8 @@ final class DirectoryRules {
      *
      * @param isUsable tests whether this process can list, enter and modify an existing directory, or write an existing file
      */
-    DirectoryRules(ConfigErrorSink complaints, Predicate<Path> isUsable) {
-        this.complaints = complaints;
+    DirectoryRules(ConfigErrorSink errors, Predicate<Path> isUsable) {
+        this.errors = errors;
         this.isUsable = isUsable;
     }
 
@@ -30,7 +30,7 @@ final class DirectoryRules {
 
     void check(@Nullable Path dataDir, @Nullable Path dataLogDir) {
         if (dataDir == null) {
-            complaints.add(DataKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
+            errors.add(DataKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
         } else {
             check(DataKeys.DATA_DIR, dataDir);
             checkLink(DataKeys.DATA_DIR, dataDir, dataDir);
@@ -48,13 +48,13 @@ final class DirectoryRules {
         }
         boolean isThere = nearest.equals(dir.toAbsolutePath().normalize());
         if (!Files.isDirectory(nearest)) {
-            complaints.addDirectory(
+            errors.addDirectory(
                     key,
                     isThere
                             ? "exists and is not a directory"
                             : "cannot be created, because " + nearest + " is not a directory");
         } else if (!isUsable.test(nearest) && !hasUsableData(dir)) {
-            complaints.addDirectory(
+            errors.addDirectory(
                     key,
                     isThere
                             ? "is not readable and writable by this process; change its owner to the user that runs"
@@ -64,7 +64,7 @@ final class DirectoryRules {
             checkVersioned(key, dir.resolve(VERSIONED));
             Path lock = dir.resolve("matriarch.lock");
             if (isUsable.test(nearest) && Files.exists(lock) && !isUsable.test(lock)) {
-                complaints.addDirectory(
+                errors.addDirectory(
                         key,
                         "cannot lock " + lock
                                 + "; make that file writable for the server's user, or delete it if no server is running");
@@ -86,11 +86,10 @@ final class DirectoryRules {
         try {
             Path target = link.resolveSibling(Files.readSymbolicLink(link)).normalize();
             if (!target.equals(other.resolve(VERSIONED).toAbsolutePath().normalize())) {
-                complaints.addDirectory(
-                        key, link + " is a link to " + target + ", which does not exist; mount its disk");
+                errors.addDirectory(key, link + " is a link to " + target + ", which does not exist; mount its disk");
             }
         } catch (IOException e) {
-            complaints.addDirectory(key, "cannot read the link " + link + ": " + e);
+            errors.addDirectory(key, "cannot read the link " + link + ": " + e);
         }
     }
 
@@ -99,9 +98,9 @@ final class DirectoryRules {
             return;
         }
         if (!Files.isDirectory(dir)) {
-            complaints.addDirectory(key, dir + " exists and is not a directory");
+            errors.addDirectory(key, dir + " exists and is not a directory");
         } else if (!isUsable.test(dir)) {
-            complaints.addDirectory(
+            errors.addDirectory(
                     key,
                     "this process has no read and write permission for " + dir
                             + "; change its owner to the user that runs" + " the server");

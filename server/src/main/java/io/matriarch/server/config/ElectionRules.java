@@ -11,16 +11,16 @@ final class ElectionRules {
     private static final Pattern BARE_LINE = Pattern.compile("(?:[^:;|\\[\\]]+|\\[[^\\]]+\\]):(\\d{1,5})");
 
     private final ServerConfig config;
-    private final ConfigErrorSink complaints;
+    private final ConfigErrorSink errors;
 
-    private ElectionRules(ServerConfig config, ConfigErrorSink complaints) {
+    private ElectionRules(ServerConfig config, ConfigErrorSink errors) {
         this.config = config;
-        this.complaints = complaints;
+        this.errors = errors;
     }
 
-    static void check(ServerConfig config, ConfigErrorSink complaints) {
+    static void check(ServerConfig config, ConfigErrorSink errors) {
         if (config.leadership().algorithm().isOverDatagrams() && !config.isStandalone()) {
-            new ElectionRules(config, complaints).check();
+            new ElectionRules(config, errors).check();
         }
     }
 
@@ -89,6 +89,6 @@ final class ElectionRules {
     }
 
     private void refuse(String why) {
-        complaints.add(NetworkKeys.ELECTION_ALGORITHM, why);
+        errors.add(NetworkKeys.ELECTION_ALGORITHM, why);
     }
 }

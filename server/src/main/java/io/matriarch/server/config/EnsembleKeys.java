@@ -141,11 +141,11 @@ final class EnsembleKeys {
                     if (config.isStandalone()) {
                         yield "the only server, so it runs standalone";
                     }
-                    String what =
+                    String description =
                             sid.equals(config.self().toString()) ? "this server, according to myid" : "another server";
                     boolean isObserver = config.members().stream()
                             .anyMatch(member -> member.sid().toString().equals(sid) && !member.isParticipant());
-                    yield what + (isObserver ? ", a non-voting observer" : "");
+                    yield description + (isObserver ? ", a non-voting observer" : "");
                 }
                 case ROLE ->
                     config.ownEntry().map(MemberConfig::isParticipant).orElse(true)

@@ -72,7 +72,7 @@ final class GroupLines {
         for (String part : setting.value().replaceFirst(":+$", "").split(":", -1)) {
             try {
                 ServerId sid = new ServerId(Long.parseLong(part.strip()));
-                if (mayStandIn(setting, sid)) {
+                if (canJoinGroup(setting, sid)) {
                     sids.add(sid);
                 }
             } catch (NumberFormatException e) {
@@ -85,7 +85,7 @@ final class GroupLines {
         }
     }
 
-    private boolean mayStandIn(Setting setting, ServerId sid) {
+    private boolean canJoinGroup(Setting setting, ServerId sid) {
         MemberConfig member = members.get(sid);
         Setting earlier = groupOf.putIfAbsent(sid, setting);
         if (!hasLine(sid)) {

@@ -164,7 +164,7 @@ final class LocalMember {
     private void checkClientAddress(@Nullable MemberConfig own) {
         HostPort client = clientAddress;
         if (secure != null) {
-            checkIsOurs(
+            checkIsLocal(
                     ClientTlsKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
         }
         if (client == null && secure == null) {
@@ -173,9 +173,9 @@ final class LocalMember {
             return;
         } else if (own != null && own.client() != null) {
             checkSyntax("server." + own.sid(), client.host());
-            checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
+            checkIsLocal("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {
-            checkIsOurs(
+            checkIsLocal(
                     ClientKeys.CLIENT_ADDRESS.name(), client.host(), "or remove the key to listen on all addresses");
         }
     }
@@ -202,7 +202,7 @@ final class LocalMember {
         }
     }
 
-    private void checkIsOurs(String key, String host, String otherwise) {
+    private void checkIsLocal(String key, String host, String otherwise) {
         String error = whyNotLocal(host, otherwise);
         if (error != null) {
             settings.add(key, error);

@@ -7,7 +7,6 @@ import io.matriarch.core.zab.ObserverConfig;
 
 /** The settings of observers and of the followers that serve them. */
 final class ObserverKeys {
-
     static final Section SECTION = new Section("Observers", ENSEMBLE);
 
     static final Key<Integer> OBSERVER_MASTER_PORT = SECTION.integer("observerMasterPort", 0, "")

@@ -98,35 +98,37 @@ enum PathSyntax implements Syntax<Optional<Path>> {
         private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
         /** Patterns that indicate a mistake in a path, each with its error message. */
-        private static final Map<Pattern, String> NEVER_MEANT = new LinkedHashMap<>();
+        private static final Map<Pattern, String> REMEDIES = new LinkedHashMap<>();
 
         static {
-            never("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "the quotes would become part of the path; remove them");
-            never("^~.*", "~ is not expanded; use an absolute path");
-            never(
+            mistake("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "the quotes would become part of the path; remove them");
+            mistake("^~.*", "~ is not expanded; use an absolute path");
+            mistake(
                     ".*\\$[A-Za-z_{(].*|.*%[A-Za-z_]+%.*|.*`.*|.*\\{\\{.*|^<.*>$|^@.*@$",
                     "variables are not expanded in this file; use an absolute path");
-            never(".*\\s(#|//|;).*", "the comment would become part of the path; put it on a separate line");
-            never(".*[;,]$", "the last character would become part of the path; remove it");
-            never("^file:.*", "file: would become part of the path; remove that prefix");
-            never(
+            mistake(".*\\s(#|//|;).*", "the comment would become part of the path; put it on a separate line");
+            mistake(".*[;,]$", "the last character would become part of the path; remove it");
+            mistake("^file:.*", "file: would become part of the path; remove that prefix");
+            mistake(
                     IS_WINDOWS ? "^[A-Za-z]:[^\\\\/].*" : "^[A-Za-z]:.*",
                     IS_WINDOWS
                             ? "a single backslash is an escape character in this file; use / or \\\\ instead"
                             : "drive letters are not valid on this system; use a path that starts with /");
             // The value is already unescaped, so a backslash that remains was escaped correctly.
-            never(".*[\\x00-\\x1F].*", "a backslash is an escape character in this file; use / as the path separator");
-            never(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
+            mistake(
+                    ".*[\\x00-\\x1F].*",
+                    "a backslash is an escape character in this file; use / as the path separator");
+            mistake(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
         }
 
-        private static void never(String pattern, String remedy) {
-            NEVER_MEANT.put(Pattern.compile(pattern, Pattern.DOTALL), remedy);
+        private static void mistake(String pattern, String remedy) {
+            REMEDIES.put(Pattern.compile(pattern, Pattern.DOTALL), remedy);
         }
 
         private static @Nullable String remedyFor(String text) {
-            for (Map.Entry<Pattern, String> never : NEVER_MEANT.entrySet()) {
-                if (never.getKey().matcher(text).matches()) {
-                    return never.getValue();
+            for (Map.Entry<Pattern, String> mistake : REMEDIES.entrySet()) {
+                if (mistake.getKey().matcher(text).matches()) {
+                    return mistake.getValue();
                 }
             }
             return null;

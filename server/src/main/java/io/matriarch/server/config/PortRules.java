@@ -13,7 +13,7 @@ import java.util.Objects;
  */
 final class PortRules {
     private final ServerConfig config;
-    private final ConfigErrorSink complaints;
+    private final ConfigErrorSink errors;
     private final List<ListenSocket> known = new ArrayList<>();
 
     /**
@@ -32,9 +32,9 @@ final class PortRules {
         }
     }
 
-    PortRules(ServerConfig config, ConfigErrorSink complaints) {
+    PortRules(ServerConfig config, ConfigErrorSink errors) {
         this.config = config;
-        this.complaints = complaints;
+        this.errors = errors;
     }
 
     void check() {
@@ -108,9 +108,9 @@ final class PortRules {
                 + other.what + (isSameLine ? "" : " of " + other.key)
                 + (added.machine.isEmpty() ? "" : " on " + added.machine) + "; ports on the same machine must differ";
         if (isOwn(added) && isOwn(other)) {
-            complaints.add(added.key, text);
+            errors.add(added.key, text);
         } else {
-            complaints.addDoubt(added.key, text);
+            errors.addProbableMistake(added.key, text);
         }
     }
 

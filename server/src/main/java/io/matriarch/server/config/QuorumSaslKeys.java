@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of SASL between servers (SURFACE-8.4, ELECTION-1.10). */
 final class QuorumSaslKeys {
-
     static final Section FIPS = new Section("Security", Feature.ALWAYS);
 
     static final Key<Boolean> FIPS_MODE = FIPS.bool("fips-mode", false)

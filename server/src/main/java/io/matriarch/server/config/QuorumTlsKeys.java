@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of TLS between servers (SURFACE-9). */
 final class QuorumTlsKeys {
-
     static final Section SECTION = new Section("TLS and SASL between servers", ENSEMBLE);
 
     static final Key<Boolean> SSL_QUORUM_ENABLED = SECTION.bool("sslQuorum", false)

@@ -42,7 +42,7 @@ final class Settings implements ConfigErrorSink {
     private final List<String> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> withoutEffect = new HashSet<>();
-    private final Map<String, Setting> misspelt = new HashMap<>();
+    private final Map<String, Setting> misspelled = new HashMap<>();
     private final Map<Key<?>, Object> parsed = new HashMap<>();
     private final Map<String, Restriction> restrictionByProblem = new HashMap<>();
     private int directoryProblems;
@@ -162,7 +162,7 @@ final class Settings implements ConfigErrorSink {
 
     /** Records that {@code setting} is probably a misspelling of {@code key}. */
     void addMisspelled(String key, Setting setting) {
-        misspelt.put(key, setting);
+        misspelled.put(key, setting);
     }
 
     /** Returns whether the file has a line for {@code key}, even one without effect. */
@@ -202,7 +202,7 @@ final class Settings implements ConfigErrorSink {
     }
 
     @Override
-    public void addDoubt(String key, String text) {
+    public void addProbableMistake(String key, String text) {
         warn(key, text);
     }
 
@@ -267,7 +267,7 @@ final class Settings implements ConfigErrorSink {
         if (setting != null) {
             return setting.problem(text);
         }
-        Setting meant = misspelt.get(key);
+        Setting meant = misspelled.get(key);
         if (value == null && meant != null) {
             return meant.problem("is unknown, so " + key + " is missing; correct the spelling");
         }

@@ -134,12 +134,12 @@ final class SslKeys {
 
     /** Compat: OCSP falls back to CRLs if the responder is unreachable, whether or not crl is set. */
     private QuorumTls.Revocation revocation(Settings settings) {
-        boolean byList = settings.get(crl);
-        boolean byAnswer = settings.get(ocsp);
-        if (byAnswer) {
+        boolean usesCrl = settings.get(crl);
+        boolean usesOcsp = settings.get(ocsp);
+        if (usesOcsp) {
             return QuorumTls.Revocation.OCSP;
         }
-        return byList ? QuorumTls.Revocation.CRL : QuorumTls.Revocation.UNCHECKED;
+        return usesCrl ? QuorumTls.Revocation.CRL : QuorumTls.Revocation.UNCHECKED;
     }
 
     /**

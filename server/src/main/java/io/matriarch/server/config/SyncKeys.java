@@ -9,7 +9,6 @@ import io.matriarch.server.config.Key.Feature;
 
 /** The settings for the synchronization of lagging servers. */
 final class SyncKeys {
-
     static final Section SECTION = new Section("Synchronization", ENSEMBLE);
 
     static final Key<Integer> COMMIT_LOG_COUNT = SECTION.integer(

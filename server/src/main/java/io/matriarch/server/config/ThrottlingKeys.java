@@ -6,7 +6,6 @@ import io.matriarch.wire.text.Sizes;
 
 /** The settings that throttle requests and new connections (SURFACE-1.3, CLIENT-17). */
 final class ThrottlingKeys {
-
     static final Section REQUESTS = new Section("Throttling", Feature.ALWAYS);
 
     static final Key<Integer> OUTSTANDING_LIMIT = REQUESTS.integer("globalOutstandingLimit", 1000, "requests")

@@ -1,7 +1,7 @@
 package io.matriarch.server.history;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.port.SessionWriter;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
@@ -27,7 +27,8 @@ public final class SessionRecorder {
     static final int MAX_USERS = 8;
     static final int MAX_USER_CHARS = 256;
 
-    private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.server.internal.sessionrecord.SessionRecorder");
+    private static final Logger LOG =
+            LoggerFactory.getLogger("io.matriarch.server.internal.sessionrecord.SessionRecorder");
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int IDLE_SECONDS = 10;
     private static final int CLOSE_SECONDS = 2;

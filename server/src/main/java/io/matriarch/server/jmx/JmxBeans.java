@@ -1,10 +1,10 @@
 package io.matriarch.server.jmx;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.MonitoredServer;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;

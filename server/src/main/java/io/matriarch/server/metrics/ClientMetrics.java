@@ -13,7 +13,7 @@ public final class ClientMetrics {
     public final Latency writes;
     public final Keyed<Summary> readBytes;
     public final Tally receivedBytes;
-    private final Tally answeredBytes;
+    private final Tally responseBytes;
     private final Tally watchBytes;
     private final Map<Integer, Summary> watches;
     public final Counter handshakes;
@@ -21,7 +21,7 @@ public final class ClientMetrics {
     public final Counter refusals;
     public final Counter drops;
     public final Counter silent;
-    private final Sizes answerSizes = new Sizes();
+    private final Sizes responseSizes = new Sizes();
     /** The most recent watch event, whose recipients are still being counted; null once the count is recorded. */
     private @Nullable WatchEvent lastEvent;
 
@@ -35,7 +35,7 @@ public final class ClientMetrics {
         readBytes = metrics.summaries(
                 "read_per_namespace", Detail.MEDIAN, "bytes of path and response of reads, by top-level znode");
         receivedBytes = metrics.tally("bytes_received_count", "bytes received from clients");
-        answeredBytes = metrics.tally("response_bytes", "bytes of responses sent to clients");
+        responseBytes = metrics.tally("response_bytes", "bytes of responses sent to clients");
         watchBytes = metrics.tally("watch_bytes", "bytes of watch events sent to clients");
         watches = Map.of(
                 WatchEvent.NODE_CREATED, watches(metrics, "node_created_watch_count", "the creation of a znode"),
@@ -48,9 +48,9 @@ public final class ClientMetrics {
         refusals = metrics.counter("connection_rejected", "connections rejected by a connection limit or throttle");
         drops = metrics.counter("connection_drop_count", "connections that dropped without closing their session");
         silent = metrics.counter("sessionless_connections_expired", "connections closed because no handshake arrived");
-        metrics.gauge("last_client_response_size", "size of the last response, in bytes", answerSizes::last);
-        metrics.gauge("min_client_response_size", "size of the smallest response, in bytes", answerSizes::min);
-        metrics.gauge("max_client_response_size", "size of the largest response, in bytes", answerSizes::max);
+        metrics.gauge("last_client_response_size", "size of the last response, in bytes", responseSizes::last);
+        metrics.gauge("min_client_response_size", "size of the smallest response, in bytes", responseSizes::min);
+        metrics.gauge("max_client_response_size", "size of the largest response, in bytes", responseSizes::max);
     }
 
     private static Summary watches(Metrics metrics, String name, String how) {
@@ -85,7 +85,7 @@ public final class ClientMetrics {
         if (lastEvent != null) {
             recordWatchCount();
         }
-        answeredBytes.add(bytes);
-        answerSizes.add(bytes);
+        responseBytes.add(bytes);
+        responseSizes.add(bytes);
     }
 }

@@ -1,12 +1,12 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.LiveHeapCheck;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.HeapLayout;
+import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

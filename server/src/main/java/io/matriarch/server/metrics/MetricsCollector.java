@@ -1,10 +1,10 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
+import io.matriarch.server.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

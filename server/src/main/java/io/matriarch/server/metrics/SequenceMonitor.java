@@ -1,11 +1,11 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
+import io.matriarch.server.internal.Internal;
 import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.QuotaTotals;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.OpenFiles;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;

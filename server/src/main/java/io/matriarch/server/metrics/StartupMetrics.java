@@ -1,9 +1,9 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 

@@ -1,9 +1,9 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.ThrottleFigures;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;

@@ -61,7 +61,7 @@ final class WarmUpEnsemble {
     private final ArrayDeque<Due> queue = new ArrayDeque<>();
     private long nanos;
     private long links;
-    private long writesAnswered;
+    private long completedWrites;
     private long traces;
 
     WarmUpEnsemble(long seed) {
@@ -95,11 +95,11 @@ final class WarmUpEnsemble {
         if (!runs(this::areAllServing)) {
             return false;
         }
-        long before = writesAnswered;
+        long before = completedWrites;
         for (long sid : peers.keySet()) {
             writes(sid);
         }
-        return runs(() -> writesAnswered >= before + peers.size());
+        return runs(() -> completedWrites >= before + peers.size());
     }
 
     private boolean areAllServing() {
@@ -135,7 +135,7 @@ final class WarmUpEnsemble {
         if (named == null) {
             return false;
         }
-        long before = writesAnswered;
+        long before = completedWrites;
         clients.forEach(this::writesAgain);
         add(leader, new Event.TransferRequested(1, new ServerId(next)));
         if (!runs(() -> named.status().role() == PeerState.LEADING)) {
@@ -144,7 +144,7 @@ final class WarmUpEnsemble {
         clients.forEach(
                 this::writesAgain); // these writes arrive during the transfer, so they wait and are forwarded again
         long requested = 2L * clients.size();
-        return runs(() -> areAllServing() && writesAnswered >= before + requested);
+        return runs(() -> areAllServing() && completedWrites >= before + requested);
     }
 
     private void writesAgain(long sid, LinkId client) {
@@ -258,7 +258,7 @@ final class WarmUpEnsemble {
                 add(other.sid, new Event.LinkDown(other.link, "closed"));
             }
         } else if (effect instanceof Effect.SendReply reply) {
-            writesAnswered += reply.reply().xid() == 1 ? 1 : 0;
+            completedWrites += reply.reply().xid() == 1 ? 1 : 0;
         } else if (effect instanceof Effect.WriteSnapshot write) {
             add(sid, new Event.SnapshotPieceWritten(write.snapshotId()));
         } else if (effect instanceof Effect.FinishSnapshot finish) {

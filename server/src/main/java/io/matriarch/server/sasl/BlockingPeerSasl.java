@@ -1,7 +1,7 @@
 package io.matriarch.server.sasl;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.config.QuorumSasl;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.quorum.AuthPacket;

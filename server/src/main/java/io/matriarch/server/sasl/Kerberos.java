@@ -24,8 +24,8 @@ final class Kerberos {
      */
     static SaslExchange initiator(QuorumSasl.Ticket ticket, KerberosLogin login, String host) {
         String named = ticket.host().equals("_HOST") ? host : ticket.host();
-        String who = "ticket for " + ticket.service() + "/" + named;
-        return new InitiatorExchange(who, login, subject -> {
+        String description = "ticket for " + ticket.service() + "/" + named;
+        return new InitiatorExchange(description, login, subject -> {
             if (subject == null) {
                 throw new SaslException("not logged in to Kerberos");
             }

@@ -41,7 +41,7 @@ final class KerberosFailure {
 
     static String explain(Throwable failure) {
         StringBuilder all = new StringBuilder();
-        String said = "";
+        String messages = "";
         boolean isPortClosed = false;
         @Nullable Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
@@ -51,13 +51,13 @@ final class KerberosFailure {
             if (message != null) {
                 all.append(message).append('\n');
                 // Use the outermost message that is more specific than "GSS initiate failed".
-                if (said.isEmpty() && !message.equals("GSS initiate failed") && !message.startsWith("java.")) {
-                    said = message;
+                if (messages.isEmpty() && !message.equals("GSS initiate failed") && !message.startsWith("java.")) {
+                    messages = message;
                 }
             }
             cause = cause.getCause();
         }
-        String text = said.isEmpty() ? String.valueOf(failure) : said.strip();
+        String text = messages.isEmpty() ? String.valueOf(failure) : messages.strip();
         for (Map.Entry<String, String> remedy : REMEDIES.entrySet()) {
             if (all.indexOf(remedy.getKey()) >= 0) {
                 return text + "; " + remedy.getValue();

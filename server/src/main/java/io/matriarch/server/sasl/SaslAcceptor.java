@@ -50,10 +50,10 @@ final class SaslAcceptor extends SaslStage {
             throw new SaslException("it aborted the exchange");
         }
         byte[] token = tokenOf(packet);
-        runMechanism(context, () -> current.answer(token), challenge -> answered(context, current, challenge));
+        runMechanism(context, () -> current.answer(token), challenge -> onEvaluated(context, current, challenge));
     }
 
-    private void answered(ChannelHandlerContext context, SaslExchange current, byte @Nullable [] challenge)
+    private void onEvaluated(ChannelHandlerContext context, SaslExchange current, byte @Nullable [] challenge)
             throws SaslException {
         if (current.isComplete()) {
             send(context, AuthPacket.Status.SUCCESS, challenge);

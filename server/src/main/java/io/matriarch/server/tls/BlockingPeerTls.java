@@ -1,7 +1,7 @@
 package io.matriarch.server.tls;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.election.HostPort;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
@@ -71,8 +71,8 @@ public final class BlockingPeerTls {
 
     private @Nullable String objection(List<X509Certificate> chain, RemoteEndpoint server, InetSocketAddress remote) {
         String mismatch = server.objection().apply(chain.get(0));
-        boolean asksDns = server.isUnnamed() && config.allowsReverseLookup();
-        if (mismatch != null && !(asksDns && PeerHostnameVerifier.isNamedByDns(chain.get(0), remote))) {
+        boolean usesDns = server.isUnnamed() && config.allowsReverseLookup();
+        if (mismatch != null && !(usesDns && PeerHostnameVerifier.isNamedByDns(chain.get(0), remote))) {
             return mismatch;
         }
         RevocationCheck revocation = context.revocation();

@@ -1,11 +1,11 @@
 package io.matriarch.server.tls;
 
-import io.matriarch.server.internal.Internal;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.Internal;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -22,7 +22,8 @@ final class PeerHostnameVerifier {
     }
 
     /** Verifies the certificate on an outgoing connection to {@code address}. Returns null to accept it, or a one-line reason. */
-    @Nullable String verifyOutgoing(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
+    @Nullable
+    String verifyOutgoing(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
         return verifyOutgoing(config, certificate, address, remote);
     }
 
@@ -46,7 +47,8 @@ final class PeerHostnameVerifier {
      * <p>Deviation: the host of any configured member is accepted, not only the reverse DNS name of the remote address. In containers, that
      * name rarely matches the certificate. The certificate must be trusted in either case.
      */
-    @Nullable String verifyIncoming(X509Certificate certificate, InetSocketAddress remote) {
+    @Nullable
+    String verifyIncoming(X509Certificate certificate, InetSocketAddress remote) {
         CertificateNames names = CertificateNames.of(certificate);
         String literal = remote.getAddress().getHostAddress();
         if (!config.verifiesClients() || names.include(literal)) {

@@ -55,7 +55,8 @@ final class RevocationCheck {
      *
      * @param chain the certificates that the other side presented, its own first
      */
-    @Nullable String objection(List<X509Certificate> chain) {
+    @Nullable
+    String objection(List<X509Certificate> chain) {
         X509Certificate shown = chain.get(0);
         try {
             if (trusted.getCertificateAlias(shown) != null) {

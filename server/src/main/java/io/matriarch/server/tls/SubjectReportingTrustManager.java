@@ -36,9 +36,9 @@ final class SubjectReportingTrustManager extends X509ExtendedTrustManager {
         void pass() throws CertificateException;
     }
 
-    private static void judged(X509Certificate[] chain, TrustCheck judgement) throws CertificateException {
+    private static void verify(X509Certificate[] chain, TrustCheck check) throws CertificateException {
         try {
-            judgement.pass();
+            check.pass();
         } catch (CertificateException e) {
             throw new RejectedCertificateException(chain, e);
         }
@@ -46,32 +46,32 @@ final class SubjectReportingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judged(chain, () -> delegate.checkClientTrusted(chain, type, engine));
+        verify(chain, () -> delegate.checkClientTrusted(chain, type, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judged(chain, () -> delegate.checkServerTrusted(chain, type, engine));
+        verify(chain, () -> delegate.checkServerTrusted(chain, type, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judged(chain, () -> delegate.checkClientTrusted(chain, type, socket));
+        verify(chain, () -> delegate.checkClientTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judged(chain, () -> delegate.checkServerTrusted(chain, type, socket));
+        verify(chain, () -> delegate.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judged(chain, () -> delegate.checkClientTrusted(chain, type));
+        verify(chain, () -> delegate.checkClientTrusted(chain, type));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judged(chain, () -> delegate.checkServerTrusted(chain, type));
+        verify(chain, () -> delegate.checkServerTrusted(chain, type));
     }
 
     @Override

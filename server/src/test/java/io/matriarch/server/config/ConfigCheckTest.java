@@ -45,7 +45,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void eachLineIsToldWithItsEffect() throws IOException {
+    void eachLineIsReportedWithItsEffect() throws IOException {
         ConfigCheck check = ConfigCheck.of(file(ALL_KINDS), Map.of(), Map.of());
         assertThat(check.lines().stream().map(ConfigLine::effect))
                 .containsExactly(
@@ -70,7 +70,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void everythingThatAStartComplainsOf_isToldOnce() throws IOException {
+    void everyStartupMessage_isReportedOnce() throws IOException {
         Path file = file(ALL_KINDS + "server.1=a:1:2\nserver.2=b:1:2\n");
         ConfigException refusal = catchThrowableOfType(ConfigException.class, () -> ServerConfig.load(file));
         ConfigCheck check = ConfigCheck.of(file, Map.of(), Map.of());
@@ -83,11 +83,11 @@ class ConfigCheckTest {
                                         .map(ConfigLine::meaning))
                         .toList())
                 .hasSameSizeAs(refusal.problems())
-                .allSatisfy(told -> assertThat(refusal.problems()).anyMatch(problem -> problem.endsWith(told)));
+                .allSatisfy(reported -> assertThat(refusal.problems()).anyMatch(problem -> problem.endsWith(reported)));
     }
 
     @Test
-    void whatIsNotInTheFileMayBeAnOptionOfTheJvm() throws IOException {
+    void jvmOptionsSupplyMissingKeys() throws IOException {
         Path file = file("clientPort=0\nsnapCount=500\n");
         ConfigCheck check = ConfigCheck.of(
                 file,
@@ -118,14 +118,14 @@ class ConfigCheckTest {
     }
 
     @Test
-    void whatNoReleaseHeeds_isWithoutEffect() throws IOException {
+    void obsoleteKey_hasNoEffect() throws IOException {
         ConfigCheck check = ConfigCheck.of(file("requireClientAuthScheme=sasl\n"), Map.of(), Map.of());
         assertThat(line(check, 2).effect()).isEqualTo(Effect.IGNORED);
         assertThat(line(check, 2).meaning()).isEqualTo("has no effect, as in every ZooKeeper release");
     }
 
     @Test
-    void aFileThatIsNotThere_isOneProblem() {
+    void missingFile_isOneProblem() {
         ConfigCheck check = ConfigCheck.of(dir.resolve("none.cfg"), Map.of(), Map.of());
         assertThat(check.exitCode()).isEqualTo(2);
         assertThat(check.problems()).singleElement().asString().contains("there is no such file");
@@ -141,7 +141,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void everyKeyWithAnEffectHasAMeaning() {
+    void everySupportedKeyHasAnExplanation() {
         ServerConfig alone = ServerConfig.builder().dataDir(dir).build();
         assertThat(ConfigKeys.supported()).allSatisfy(key -> assertThat(ConfigKeys.effectOf(key, alone))
                 .as(key)

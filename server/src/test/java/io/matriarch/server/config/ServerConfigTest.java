@@ -41,7 +41,7 @@ class ServerConfigTest {
     Path dir;
 
     @Test
-    void sampleFileOfApacheIsAStandaloneServer() throws IOException {
+    void zooKeeperSampleFileIsStandalone() throws IOException {
         ServerConfig config = read("""
             # The number of milliseconds of each tick
             tickTime=2000
@@ -76,7 +76,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void theEndOfEpochsCanBeBroughtNearer() throws IOException {
+    void lastCounterShortensEpochs() throws IOException {
         String base = "dataDir=%s\nclientPort=1\n";
         assertThat(read(base).replication().lastCounter()).isEqualTo(0xFFFF_FFFEL);
         ReplicationConfig near = read(base + "testingonly.lastCounter=1000\n").replication();
@@ -123,7 +123,7 @@ class ServerConfigTest {
 
     /** The members that are agreed name it, and then it would listen on one address only. */
     @Test
-    void aServerWithAWildcardInItsOwnLineListensOnAllAddressesForGood() throws IOException {
+    void wildcardInOwnLineListensOnAllAddresses() throws IOException {
         Files.writeString(dir.resolve("myid"), "1");
         String text = "dataDir=%s\nclientPort=2181\ninitLimit=10\nsyncLimit=5\n";
 
@@ -335,7 +335,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void missingMyidSaysWhatItMustHold() throws IOException {
+    void missingMyidListsTheValidIds() throws IOException {
         Path file =
                 write("dataDir=%s\nclientPort=1\ninitLimit=1\nsyncLimit=1\nstandaloneEnabled=false\n" + THREE_SERVERS);
 
@@ -357,7 +357,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void processEndsWith3ForDirectoriesAloneAnd2ForAnythingElse() throws IOException {
+    void exitCodeIs3ForDirectoryErrorsAnd2Otherwise() throws IOException {
         Files.writeString(dir.resolve("data"), "a file");
         assertThat(exitCodeOf("dataDir=%s/data\nclientPort=1\n")).isEqualTo(3);
         assertThat(exitCodeOf("dataDir=%s/data/below\ndataLogDir=%s/data\nclientPort=1\n"))
@@ -377,18 +377,18 @@ class ServerConfigTest {
         Files.createDirectories(dir.resolve("log/version-2"));
         Path dataDir = dir.resolve("data");
         Path dataLogDir = dir.resolve("log");
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
 
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.equals(dir))
+        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.equals(dir))
                 .check(dataDir, dataLogDir);
         // A writable version-2 is enough.
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("log"))
+        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("log"))
                 .check(dataDir, dataLogDir);
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), dir::equals).check(dataDir, dataLogDir);
-        new DirectoryRules((key, text) -> told.add(key + ": " + text), path -> !path.endsWith("version-2"))
+        new DirectoryRules((key, text) -> reported.add(key + ": " + text), dir::equals).check(dataDir, dataLogDir);
+        new DirectoryRules((key, text) -> reported.add(key + ": " + text), path -> !path.endsWith("version-2"))
                 .check(dataDir, dataLogDir);
 
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         "dataDir: cannot be created, because this process has no write permission for " + dir,
                         "dataLogDir: is not readable and writable by this process; change its owner to the user that"
@@ -398,7 +398,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void ownAddressesAreThoseOfTheInterfacesAndNamesThatDoNotResolveYetMayBeOurs() {
+    void interfaceAddressesAndUnresolvedNamesCountAsLocal() {
         LocalHosts hosts = LocalHosts.bySystem(2000);
 
         assertThat(hosts.foreignAddressesOf("127.0.0.9")).isNull();
@@ -411,7 +411,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void linesContinueAndEscapesMeanWhatTheyMeanToApache() {
+    void continuationsAndEscapesMatchZooKeeper() {
         List<Setting> settings = ConfigFile.parse("f", "# c\\\na=1\\\n  2\n\n! x\nb : q\\u0041 \nc\\=d=e\nz=\\uZZ\n");
 
         assertThat(settings)

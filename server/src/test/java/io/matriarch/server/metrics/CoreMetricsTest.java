@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** The metrics that {@code mntr} reads from the core (SURFACE-3.2, SURFACE-5.2). */
 class CoreMetricsTest {
     @Test
-    void itStartsWithVersionAndStatesAndNamesWhatDashboardsRead() {
+    void reportsVersionAndStatesBeforeTheDashboardMetrics() {
         String text = mntr(PeerState.LEADING, false);
 
         assertThat(text)
@@ -37,7 +37,7 @@ class CoreMetricsTest {
     }
 
     @Test
-    void aFollowerTellsItsObserversAndAnObserverItsMaster() {
+    void followerReportsItsObserversAndObserverItsMaster() {
         assertThat(mntr(PeerState.FOLLOWING, false))
                 .contains("zk_synced_observers\t2\n")
                 .doesNotContain("observer_master_id");

@@ -7,17 +7,17 @@ import org.junit.jupiter.api.Test;
 
 class ElectionWarmUpTest {
     @Test
-    void threeServersElectAndTwoElectAnewWhenTheirLeaderIsGone() {
+    void twoServersElectAgainWhenTheLeaderFails() {
         WarmUpEnsemble ensemble = new WarmUpEnsemble(1);
         assertThat(ensemble.elects()).isTrue();
-        long said = ensemble.traces();
+        long traces = ensemble.traces();
         ensemble.losesLeader();
         assertThat(ensemble.elects()).isTrue();
-        assertThat(ensemble.traces()).isGreaterThan(said);
+        assertThat(ensemble.traces()).isGreaterThan(traces);
     }
 
     @Test
-    void aFollowerLeadsByWishAndWritesUnderWayAreAnswered() {
+    void leadershipTransferCompletesTheWritesInFlight() {
         WarmUpEnsemble ensemble = new WarmUpEnsemble(2);
         assertThat(ensemble.elects()).isTrue();
         assertThat(ensemble.transfersLeadership()).isTrue();
@@ -25,12 +25,12 @@ class ElectionWarmUpTest {
     }
 
     @Test
-    void itEndsWhenItHasRehearsedEnough() {
+    void stopsAfterEnoughRounds() {
         assertThat(ElectionWarmUp.run(9, TimeUnit.MINUTES.toNanos(1))).isEqualTo(9);
     }
 
     @Test
-    void itEndsInTime() {
+    void stopsAtTheDeadline() {
         assertThat(ElectionWarmUp.run(10, 0)).isZero();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SURFACE-1.3, ZAB-6.5: times to live, and when znodes go that nobody needs. */
-class ZnodeReaderTest {
+class ZnodeKeysTest {
     @TempDir
     Path dir;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SURFACE-2: what must be known for changes of the members. */
-class ReconfigReaderTest {
+class ReconfigSettingsTest {
     @TempDir
     Path dir;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What zoo.cfg and the JAAS file say of how clients authenticate, and who must (SURFACE-8, CLIENT-11.7). */
-class AuthenticationReaderTest {
+class AuthenticationKeysTest {
     private static final String APACHE = "org.apache.zookeeper.server.auth.";
     private static final String SASL = "authProvider.sasl=" + APACHE + "SASLAuthenticationProvider\n";
     private static final String USERS =
