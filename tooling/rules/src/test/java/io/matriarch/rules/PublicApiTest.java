@@ -14,17 +14,20 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Freezes the public classes and members of server, candidate and testkit, except in packages named {@code internal}. */
+/** Freezes the public classes and members of server, candidate and testkit, unless they are internal by package or annotation. */
 class PublicApiTest {
     private static final Path FROZEN = Path.of("src", "test", "resources", "public-api.txt");
     private static final Path PRESENT = Path.of("target", "public-api.txt");
     private static final Pattern MODULES = Pattern.compile("io\\.matriarch\\.(server|candidate|testkit)\\..*");
 
-    /** Public only for the command-line tools. It cannot be in an internal package, because it calls the package-private readers. */
-    private static final String TOOL_CONFIG = "io.matriarch.server.config.ToolConfig";
+    private static final String INTERNAL = "io.matriarch.server.internal.Internal";
+
+    /** Separates the top-level class names in an entry from everything else. */
+    private static final Pattern SEPARATOR = Pattern.compile("\\[+L|[ ,;()$]");
 
     private static List<String> frozen;
     private static SortedSet<String> present;
@@ -48,8 +51,8 @@ class PublicApiTest {
         Set<String> listed = Set.copyOf(frozen);
         assertThat(present.stream().filter(entry -> !entry.contains(" : ") && !listed.contains(entry)))
                 .as(
-                        "new public classes: move them to a package named internal, or, if they are for users, copy their entries from"
-                                + " %s to %s in tooling/rules",
+                        "new public classes: use @Internal or a package named internal, or, if they are for users, copy their"
+                                + " entries from %s to %s in tooling/rules",
                         PRESENT, FROZEN)
                 .isEmpty();
     }
@@ -75,12 +78,18 @@ class PublicApiTest {
             }
         }
         // Members that take or return an internal type are not API either.
-        members.removeIf(entry -> entry.contains(".internal.") || entry.startsWith(TOOL_CONFIG));
+        Set<String> internal = MainClasses.ALL.stream()
+                .filter(type -> type.isAnnotatedWith(INTERNAL))
+                .map(JavaClass::getName)
+                .collect(Collectors.toSet());
+        members.removeIf(entry ->
+                entry.contains(".internal.") || SEPARATOR.splitAsStream(entry).anyMatch(internal::contains));
         return members;
     }
 
     private static boolean isVisible(JavaClass type) {
         return isPublic(type.getModifiers())
+                && !type.isAnnotatedWith(INTERNAL)
                 && type.getEnclosingClass().map(PublicApiTest::isVisible).orElse(true);
     }
 
