@@ -57,7 +57,7 @@ class BrokenSessionsTest {
     void aReadThatIsOvertakenByALaterWriteIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CLIENT_ORDER, Invariant.CORRECT_REPLY, Invariant.CLIENT_HISTORY)
-                .isCaught(Defect.answers("request.RequestPipeline.hasOnlyReads", true));
+                .isCaught(Defect.answers("request.RequestQueue.hasOnlyReads", true));
     }
 
     /** Without a sync of its own, a fresh read shows what its server happens to have. */

@@ -58,8 +58,8 @@ final class AuditTrail implements TreeListener {
     /** Records that the request was forwarded to the leader. */
     void forwarded(QueuedRequest request) {
         writers.forwarded(request);
-        if (isKept && !request.isSync() && request.opcode != OpCode.CLOSE_SESSION) {
-            inFlight.computeIfAbsent(request.link.sessionId, session -> new ArrayDeque<>(2))
+        if (isKept && !request.isSync() && request.opcode() != OpCode.CLOSE_SESSION) {
+            inFlight.computeIfAbsent(request.link().sessionId(), session -> new ArrayDeque<>(2))
                     .add(request);
         }
     }
@@ -85,11 +85,11 @@ final class AuditTrail implements TreeListener {
 
     private @Nullable QueuedRequest take(long sessionId, int cxid) {
         ArrayDeque<QueuedRequest> writes = inFlight.get(sessionId);
-        if (writes == null || writes.stream().noneMatch(write -> write.xid == cxid)) {
+        if (writes == null || writes.stream().noneMatch(write -> write.xid() == cxid)) {
             return null;
         }
         QueuedRequest write = writes.remove();
-        while (write.xid != cxid) {
+        while (write.xid() != cxid) {
             write = writes.remove();
         }
         if (writes.isEmpty()) {
@@ -101,12 +101,12 @@ final class AuditTrail implements TreeListener {
     private void report(QueuedRequest write, Txn txn, TxnResult result) {
         if (!(txn.body() instanceof MultiTxn multi)) {
             boolean isDone = result.err() == ErrorCode.OK;
-            Request op = KeeperParts.audited(write.request);
+            Request op = KeeperParts.audited(write.request());
             report(write, op.opcode(), op, isDone ? changedPath(txn.body()) : requestedPath(op), isDone);
         } else if (multi.isFailed()) {
             report(write, OpCode.MULTI, null, null, false);
         } else {
-            List<Request> ops = KeeperParts.operations(write.request);
+            List<Request> ops = KeeperParts.operations(write.request());
             int next = 0;
             for (SubTxn part : multi.parts()) {
                 Request op = KeeperParts.audited(ops.get(next));
@@ -122,8 +122,8 @@ final class AuditTrail implements TreeListener {
             QueuedRequest write, int opcode, @Nullable Request request, @Nullable String path, boolean isDone) {
         int mode = request instanceof Request.Create create ? create.flags() : AuditedChange.NO_MODE;
         List<Acl> acl = request instanceof Request.SetAcl setAcl ? setAcl.acl() : null;
-        AuditedChange.Client client = new AuditedChange.Client(write.link.address, write.identities);
-        report(new AuditedChange(write.link.sessionId, client, opcode, path, mode, acl, isDone));
+        AuditedChange.Client client = new AuditedChange.Client(write.link().address(), write.identities());
+        report(new AuditedChange(write.link().sessionId(), client, opcode, path, mode, acl, isDone));
     }
 
     private void report(AuditedChange change) {

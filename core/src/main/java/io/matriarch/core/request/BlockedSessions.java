@@ -27,7 +27,7 @@ final class BlockedSessions {
 
     /** Closes {@code link} if it resumes a blocked session, and returns whether it did. The client is not told of an expiry. */
     boolean refuses(ClientConnection link) {
-        boolean isBlocked = blocked.containsKey(link.sessionId) && sessions.isKnown(link.sessionId);
+        boolean isBlocked = blocked.containsKey(link.sessionId()) && sessions.isKnown(link.sessionId());
         if (isBlocked) {
             close(link, Contact.RETURNED);
         }
@@ -35,8 +35,8 @@ final class BlockedSessions {
     }
 
     private void close(ClientConnection link, Contact contact) {
-        blocked.put(link.sessionId, contact);
-        connections.close(link, "a test blocked session 0x" + Long.toHexString(link.sessionId));
+        blocked.put(link.sessionId(), contact);
+        connections.close(link, "a test blocked session 0x" + Long.toHexString(link.sessionId()));
     }
 
     Contact contact(long sessionId) {

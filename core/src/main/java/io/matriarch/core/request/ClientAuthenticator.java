@@ -36,6 +36,18 @@ final class ClientAuthenticator {
     private final EffectSink out;
     private final ClientOutput output;
 
+    /** The progress of authentication on one connection. */
+    static final class Exchange {
+        /** The request that the host is verifying. */
+        private @Nullable QueuedRequest pending;
+
+        private int unsupportedSaslRequests;
+
+        boolean isPending() {
+            return pending != null;
+        }
+    }
+
     ClientAuthenticator(AuthenticationRules rules, ClientConnections connections, EffectSink out, ClientOutput output) {
         this.rules = rules;
         this.connections = connections;
@@ -49,15 +61,16 @@ final class ClientAuthenticator {
      * should be processed normally.
      */
     boolean take(Now now, QueuedRequest request, Bytes body) {
-        if (request.opcode == OpCode.AUTH || request.opcode == OpCode.SASL) {
+        if (request.opcode() == OpCode.AUTH || request.opcode() == OpCode.SASL) {
             try {
-                authenticate(now, request, Request.decode(request.opcode, body));
+                authenticate(now, request, Request.decode(request.opcode(), body));
             } catch (MalformedException malformed) {
-                connections.close(request.link, "malformed authentication: " + malformed.getMessage());
+                connections.close(request.link(), "malformed authentication: " + malformed.getMessage());
             }
             return true;
         }
-        if (rules.required().isEmpty() || hasRequired(request.link.identities)) {
+        if (rules.required().isEmpty()
+                || hasRequired(request.link().identities().list())) {
             return false;
         }
         refuse(now, request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, "authentication is required");
@@ -74,18 +87,18 @@ final class ClientAuthenticator {
     }
 
     private static boolean isOf(String scheme, ClientConnection link) {
-        return link.identities.stream().anyMatch(id -> scheme.equals(id.scheme()));
+        return link.identities().list().stream().anyMatch(id -> scheme.equals(id.scheme()));
     }
 
     private void authenticate(Now now, QueuedRequest request, Request proof) {
         if (proof instanceof Request.Sasl sasl) {
             if (sasl.token() == null) {
                 // Compat: ZooKeeper also fails on a null token.
-                connections.close(request.link, "null SASL token");
+                connections.close(request.link(), "null SASL token");
             } else if (rules.verifiedByHost().contains(AuthenticationRules.SASL)) {
                 askHost(request, AuthenticationRules.SASL, sasl.token());
-            } else if (++request.link.unsupportedSaslRequests > MAX_UNSUPPORTED_SASL_REQUESTS) {
-                connections.close(request.link, "too many SASL requests, and SASL is not enabled on this server");
+            } else if (++request.link().authentication().unsupportedSaslRequests > MAX_UNSUPPORTED_SASL_REQUESTS) {
+                connections.close(request.link(), "too many SASL requests, and SASL is not enabled on this server");
             } else {
                 accept(now, request, null, List.of());
             }
@@ -100,13 +113,12 @@ final class ClientAuthenticator {
             askHost(request, scheme, auth.auth());
             return;
         }
-        if (CERTIFICATE.equals(scheme) && isOf(CERTIFICATE, request.link)) {
+        if (CERTIFICATE.equals(scheme) && isOf(CERTIFICATE, request.link())) {
             // Compat: the TLS handshake has verified the certificate, and the client may still send an auth request.
             accept(now, request, null, List.of());
             return;
         }
-        if (LinearizableReads.SCHEME.equals(scheme) && LinearizableReads.isRequested(auth.auth())) {
-            request.link.hasLinearizableReads = true;
+        if (request.link().linearizableReads().enableIfRequested(auth)) {
             accept(now, request, null, List.of());
             return;
         }
@@ -116,10 +128,10 @@ final class ClientAuthenticator {
         }
         if (ensemble == TraceEvent.EnsembleAuth.MISMATCHED) {
             // Compat: close without a reply, so that the client tries its next server. AuthFailed would be fatal.
-            connections.refuse(now, request.link, Cause.OTHER_ENSEMBLE, "the client requested a different ensemble");
+            connections.refuse(now, request.link(), Cause.OTHER_ENSEMBLE, "the client requested a different ensemble");
             return;
         }
-        List<Id> gained = authentication.identities(auth, request.link.address);
+        List<Id> gained = authentication.identities(auth, request.link().address());
         if (gained == null) {
             refuse(now, request, ErrorCode.AUTH_FAILED, "authentication failed");
         } else {
@@ -128,17 +140,17 @@ final class ClientAuthenticator {
     }
 
     private void askHost(QueuedRequest request, String scheme, @Nullable Bytes proof) {
-        request.link.pendingAuth = request;
-        out.emit(new Effect.JudgeProof(request.link.id, scheme, proof));
+        request.link().authentication().pending = request;
+        out.emit(new Effect.JudgeProof(request.link().id(), scheme, proof));
     }
 
     /** Handles the result of the host's verification for {@code link}. */
     void judged(Now now, ClientConnection link, Event.ProofJudged judged) {
-        QueuedRequest request = link.pendingAuth;
+        QueuedRequest request = link.authentication().pending;
         if (request == null) {
             return;
         }
-        link.pendingAuth = null;
+        link.authentication().pending = null;
         if (judged.isAccepted()) {
             accept(now, request, judged.answer(), judged.gained());
         } else {
@@ -147,27 +159,27 @@ final class ClientAuthenticator {
     }
 
     private void refuseProof(Now now, QueuedRequest request) {
-        boolean isSasl = request.opcode == OpCode.SASL;
+        boolean isSasl = request.opcode() == OpCode.SASL;
         boolean isRequired = rules.required().contains(AuthenticationRules.SASL);
         if (isSasl && rules.allowsFailedSasl() && !isRequired) {
             accept(now, request, null, List.of());
             return;
         }
         int err = isSasl && isRequired ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
-        output.answer(now, request, new Reply(request.xid, 0, err, isSasl ? new Response.SaslToken(null) : null));
-        connections.close(request.link, "authentication failed"); // the host has logged the cause
+        output.answer(now, request, new Reply(request.xid(), 0, err, isSasl ? new Response.SaslToken(null) : null));
+        connections.close(request.link(), "authentication failed"); // the host has logged the cause
     }
 
     private void accept(Now now, QueuedRequest request, @Nullable Bytes answer, List<Id> gained) {
-        if (!connections.addIdentities(now, request.link, gained)) {
+        if (!connections.addIdentities(now, request.link(), gained)) {
             return;
         }
-        Response body = request.opcode == OpCode.SASL ? new Response.SaslToken(answer) : null;
-        output.answer(now, request, new Reply(request.xid, 0, ErrorCode.OK, body));
+        Response body = request.opcode() == OpCode.SASL ? new Response.SaslToken(answer) : null;
+        output.answer(now, request, new Reply(request.xid(), 0, ErrorCode.OK, body));
     }
 
     private void refuse(Now now, QueuedRequest request, int err, String why) {
-        output.answer(now, request, new Reply(request.xid, 0, err, null));
-        connections.refuse(now, request.link, Cause.AUTHENTICATION, why);
+        output.answer(now, request, new Reply(request.xid(), 0, err, null));
+        connections.refuse(now, request.link(), Cause.AUTHENTICATION, why);
     }
 }

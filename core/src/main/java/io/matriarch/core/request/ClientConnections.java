@@ -2,11 +2,11 @@ package io.matriarch.core.request;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.table.LongTable;
-import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Id;
 import java.util.Collection;
@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the client connections of one server by id and by session, and closes them. */
 final class ClientConnections {
-    /** Every write carries all identities of its client to the leader. This allows more than a thousand. */
-    private static final long MAX_IDENTITY_BYTES = 256 << 10;
 
-    private static final int ID_BYTES = 32;
     private static final int MAX_SLOW_READERS = 1024;
 
     private final WatchTable watches;
@@ -51,14 +48,11 @@ final class ClientConnections {
         this.refusals = new RefusalLog(out);
     }
 
-    void add(ClientConnection link) {
-        // Share the list: many connections may come from one address and have no other identity.
-        if (link.identities.equals(lastIdentities)) {
-            link.identities = lastIdentities;
-        } else {
-            lastIdentities = link.identities;
-        }
-        links.putLong(link.id.value(), link);
+    void add(Now now, Event.ClientLinkUp client, boolean hasLinearizableReads) {
+        ClientConnection link = new ClientConnection(now, client, backlog, hasLinearizableReads);
+        link.identities().deduplicate(lastIdentities);
+        lastIdentities = link.identities().list();
+        links.putLong(link.id().value(), link);
         window.memory().setConnections(links.size());
     }
 
@@ -89,8 +83,10 @@ final class ClientConnections {
 
     /** Registers {@code link} as the connection of its session. */
     void established(ClientConnection link) {
-        bySession.putLong(link.sessionId, link);
-        link.isSlowReader = slowReaders.remove(link.sessionId);
+        bySession.putLong(link.sessionId(), link);
+        if (slowReaders.remove(link.sessionId())) {
+            link.output().unread().assumeSlowReader();
+        }
     }
 
     /** Treats the next connection of the session as a slow reader, so that its retry does not displace another client. */
@@ -118,32 +114,24 @@ final class ClientConnections {
 
     /** The heap use of the watches and identities of a connection. */
     long stateBytes(ClientConnection link) {
-        return watches.heapBytes(link.id) + link.identityBytes;
+        return watches.heapBytes(link.id()) + link.identities().heapBytes();
     }
 
     /** Records the current claim of the session of {@code link}, if it has one. */
     void noteClaim(ClientConnection link) {
-        if (bySession.get(link.sessionId) == link) {
+        if (bySession.get(link.sessionId()) == link) {
             claims.note(link, stateBytes(link));
         }
     }
 
     /** Adds identities to a connection. Returns false and closes it if it would have too many. */
     boolean addIdentities(Now now, ClientConnection link, List<Id> gained) {
-        long bytes = 0;
-        for (Id id : gained) {
-            if (!link.identities.contains(id)) {
-                bytes += ID_BYTES + HeapEstimate.ofString(id.scheme()) + HeapEstimate.ofString(id.id());
-            }
-        }
-        if (link.identityBytes + bytes > MAX_IDENTITY_BYTES) {
-            String reason = "its identities exceed " + MAX_IDENTITY_BYTES + " bytes";
-            refuse(now, link, Cause.IDENTITIES, reason);
+        long bytesBefore = link.identities().heapBytes();
+        if (!link.identities().add(gained)) {
+            refuse(now, link, Cause.IDENTITIES, "its identities exceed " + ClientIdentities.MAX_BYTES + " bytes");
             return false;
         }
-        link.addIdentities(gained);
-        link.identityBytes += bytes;
-        identityBytes += bytes;
+        identityBytes += link.identities().heapBytes() - bytesBefore;
         return true;
     }
 
@@ -155,15 +143,15 @@ final class ClientConnections {
     /** Sends the queued replies and then closes the connection. */
     void close(ClientConnection link, String reason) {
         if (link.isOpen()) {
-            window.flush(link);
+            window.flush(link.output());
             remove(link);
-            out.emit(new Effect.CloseLink(link.id, reason, link.isEvicted));
+            out.emit(new Effect.CloseLink(link.id(), reason, link.output().isEvicted()));
         }
     }
 
     /** Like {@link #close}, and logs the reason. */
     void refuse(Now now, ClientConnection link, Cause cause, String reason) {
-        refusals.refused(now, link.address, cause, reason);
+        refusals.refused(now, link.address(), cause, reason);
         close(link, reason);
     }
 
@@ -178,19 +166,17 @@ final class ClientConnections {
     /** Removes all state of a connection, except for writes that may still become transactions. */
     void remove(ClientConnection link) {
         noteClaim(link);
-        links.remove(link.id.value());
+        links.remove(link.id().value());
         window.memory().setConnections(links.size());
-        watches.removeLink(link.id, window.turns().budget().freeUnits());
-        identityBytes -= link.identityBytes;
-        link.identityBytes = 0;
-        if (bySession.get(link.sessionId) == link) {
-            bySession.remove(link.sessionId);
+        watches.removeLink(link.id(), window.turns().budget().freeUnits());
+        identityBytes -= link.identities().heapBytes();
+        if (bySession.get(link.sessionId()) == link) {
+            bySession.remove(link.sessionId());
         }
-        link.phase = ClientConnection.Phase.CLOSED;
-        if (link.unresolved > 0) {
+        if (link.requests().hasUnresolved()) {
             orphans.keep(link);
         }
-        backlog.drop(link);
-        window.drop(link);
+        link.close();
+        window.drop(link.output());
     }
 }

@@ -21,17 +21,11 @@ final class ClientMemory {
     /** The interval of scans while memory is scarce. */
     private static final int SCAN_MILLIS = 100;
 
-    /** A client that takes longer to read its window is a slow reader. */
-    private static final int SLOW_MILLIS = 800;
-
     /** A slow reader is closed before a fast one that holds up to this many times as much, which will soon be free. */
     private static final int SLOW_WEIGHT = 16;
 
     /** A client that is still reading is closed only for a response that is this many times smaller than what it holds. */
     private static final int SMALLER_FACTOR = 8;
-
-    /** The host repeats its report of a stall within this time. */
-    private static final int STALL_REPORT_MILLIS = 1200;
 
     /** The stall that a client is allowed if closing its connection would end its session. */
     private static final int WATCHER_STALL_MILLIS = 2500;
@@ -87,20 +81,13 @@ final class ClientMemory {
         output.refresh();
         boolean hasRoom = !database.memory().ledger().watches().isTight();
         for (ClientConnection link : connections.all()) {
-            if (link.awaitedBytes > 0) {
-                link.awaitedSince = link.awaitedSince == null ? now : link.awaitedSince;
-                link.isSlowReader |= isBehind(now, link);
-            }
+            link.output().unread().scan(now);
             connections.noteClaim(link);
             if (hasRoom) {
-                link.acceptedStateBytes = Math.max(link.acceptedStateBytes, connections.stateBytes(link));
+                link.watchClaim().accept(connections.stateBytes(link));
             }
         }
         window.waiting().scan(now);
-    }
-
-    private static boolean isBehind(Now now, ClientConnection link) {
-        return link.awaitedSince != null && now.millisSince(link.awaitedSince.nanos()) >= SLOW_MILLIS;
     }
 
     // --- output --------------------------------------------------------------------------------------------------
@@ -110,8 +97,10 @@ final class ClientMemory {
         if (output.usedBytes() <= output.limitBytes()) {
             return;
         }
-        List<Holder> holders = holders(link -> output.responseBytesOf(link) + link.unsentEventBytes);
-        holders.sort(Comparator.comparingLong(each -> -each.bytes * (each.link.isSlowReader ? SLOW_WEIGHT : 1)));
+        List<Holder> holders =
+                holders(link -> link.output().responseBytes() + link.output().unsentEventBytes());
+        holders.sort(Comparator.comparingLong(
+                each -> -each.bytes * (each.link.output().unread().isSlowReader() ? SLOW_WEIGHT : 1)));
         long limitBytes = output.limitBytes();
         // Free a little more than necessary, so that a burst does not sort the connections for each event.
         for (int i = 0; i < holders.size() && output.usedBytes() > limitBytes - limitBytes / 32; i++) {
@@ -122,18 +111,20 @@ final class ClientMemory {
     /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
     boolean makeRoom(Now now) {
         OutputQueue.Waiter waiter = window.waiting().overdue(now);
-        long missingBytes = waiter == null ? 0 : output.missingBytes(waiter.cost.heapBytes());
+        long missingBytes =
+                waiter == null ? 0 : output.missingBytes(waiter.cost().heapBytes());
         if (missingBytes <= 0) {
             return false;
         }
-        List<Holder> holders = holders(link -> mustYield(now, link, waiter) ? output.responseBytesOf(link) : 0);
+        List<Holder> holders =
+                holders(link -> mustYield(now, link, waiter) ? link.output().responseBytes() : 0);
         if (holders.stream().mapToLong(Holder::bytes).sum() < missingBytes) {
             return false;
         }
         // Among holders of a similar size, the one that began last loses least. The oldest can then finish.
         holders.sort(Comparator.<Holder>comparingInt(each -> Long.numberOfLeadingZeros(each.bytes) / 2)
-                .thenComparingLong(each -> now.millisSince(each.link.awaitedSince.nanos())));
-        for (int i = 0; i < holders.size() && output.missingBytes(waiter.cost.heapBytes()) > 0; i++) {
+                .thenComparingLong(each -> each.link.output().unread().awaitedMillis(now)));
+        for (int i = 0; i < holders.size() && output.missingBytes(waiter.cost().heapBytes()) > 0; i++) {
             evict(holders.get(i), "other clients wait because of");
         }
         evictions.complete(now);
@@ -143,22 +134,23 @@ final class ClientMemory {
     /** Records that a client reads nothing. */
     void stalled(Now now, Event.ClientStalled report) {
         ClientConnection link = connections.get(report.link());
-        if (link != null
-                && link.awaitedBytes > 0
-                && (report.millis() >= WATCHER_STALL_MILLIS || !evictions.couldMissEvents(link))) {
-            link.stalledAt = now;
+        if (link != null && (report.millis() >= WATCHER_STALL_MILLIS || !evictions.couldMissEvents(link))) {
+
+            link.output().unread().stalled(now);
         }
     }
 
     /** Clients on a slow network wait for each other, because closing one would only make it read the same response again. */
-    private boolean mustYield(Now now, ClientConnection link, OutputQueue.Waiter waiter) {
-        if (!isBehind(now, link)) {
+    private static boolean mustYield(Now now, ClientConnection link, OutputQueue.Waiter waiter) {
+        UnreadOutput unread = link.output().unread();
+        if (!unread.isBehind(now)) {
             return false;
         }
-        return (link.stalledAt != null && now.millisSince(link.stalledAt.nanos()) < STALL_REPORT_MILLIS)
-                || now.millisSince(link.awaitedSince.nanos()) > link.timeoutMillis * 2L / 3
-                || (waiter.blockedMillis(now) >= SLOW_MILLIS
-                        && output.responseBytesOf(link) >= SMALLER_FACTOR * waiter.cost.heapBytes());
+        return unread.isStalled(now)
+                || unread.awaitedMillis(now) > link.timeoutMillis() * 2L / 3
+                || (waiter.blockedMillis(now) >= UnreadOutput.SLOW_MILLIS
+                        && link.output().responseBytes()
+                                >= SMALLER_FACTOR * waiter.cost().heapBytes());
     }
 
     private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {
@@ -173,7 +165,7 @@ final class ClientMemory {
     }
 
     private void evict(Holder holder, String consequence) {
-        String what = holder.link.unsentEventBytes > holder.bytes / 2 ? "watch events" : "responses";
+        String what = holder.link.output().unsentEventBytes() > holder.bytes / 2 ? "watch events" : "responses";
         evictions.begin(
                 holder.link,
                 Cause.UNREAD_OUTPUT,
@@ -204,7 +196,7 @@ final class ClientMemory {
                                 + " bytes of heap, and all clients together exceed the limit of "
                                 + reservation.reservedBytes() + " bytes for watches");
                 evictions.complete(now);
-                connections.claims().ended(link.sessionId);
+                connections.claims().ended(link.sessionId());
             }
         }
         if (!watches.hasRemovals() && connections.claims().takeEnded()) {
@@ -219,6 +211,8 @@ final class ClientMemory {
         if (bytes == 0) {
             return Long.MIN_VALUE;
         }
-        return limitBytes > database.tree().heapBytes() ? bytes : bytes - link.acceptedStateBytes;
+        return limitBytes > database.tree().heapBytes()
+                ? bytes
+                : link.watchClaim().excessOf(bytes);
     }
 }

@@ -4,7 +4,6 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.wire.client.ConnectResponse;
-import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -24,28 +23,26 @@ final class ClientOutput {
     /** Counts a received frame. */
     void received(ClientConnection link, Now now) {
         received++;
-        link.received++;
-        link.lastHeardNanos = now.nanos();
+        link.traffic().receivedFrame();
+        link.timers().heard(now);
     }
 
     void send(ClientConnection link, ConnectResponse response) {
-        link.lastOpcode = OpCode.CREATE_SESSION;
         sent++;
-        link.sent++;
-        out.emit(new Effect.SendConnectResponse(link.id, response));
+        link.traffic().sentConnectResponse();
+        out.emit(new Effect.SendConnectResponse(link.id(), response));
     }
 
     void send(ClientConnection link, Reply reply) {
-        if (!link.isEvicted) {
+        if (!link.output().isEvicted()) {
             count(link, reply);
-            window.send(link, reply);
+            window.send(link.output(), reply);
         }
     }
 
     private void count(ClientConnection link, Reply reply) {
         sent++;
-        link.sent++;
-        link.lastZxid = reply.zxid();
+        link.traffic().sent(reply);
     }
 
     SendWindow window() {
@@ -58,19 +55,15 @@ final class ClientOutput {
     }
 
     /** Like {@link #answer(Now, QueuedRequest, Reply)}, but the reply is sent only when {@code rest}, if not null, has filled it. */
-    void answer(Now now, QueuedRequest request, Reply reply, @Nullable SlicedRead rest) {
-        long nanos = now.nanos() - request.receivedNanos;
+    void answer(Now now, QueuedRequest request, Reply reply, @Nullable ReplyFiller rest) {
+        long nanos = now.nanos() - request.receivedNanos();
         latency.add(nanos);
-        request.link.latency.add(nanos);
-        request.link.lastLatencyNanos = nanos;
-        request.link.lastAnswerNanos = now.nanos();
-        request.link.answeredZxid = Math.max(request.link.answeredZxid, reply.zxid());
-        request.link.lastOpcode = request.opcode;
+        request.link().traffic().answered(now, request.opcode(), reply.zxid(), nanos);
         if (rest == null) {
-            send(request.link, reply);
+            send(request.link(), reply);
         } else {
-            count(request.link, reply);
-            window.send(request.link, reply, rest, request.cost);
+            count(request.link(), reply);
+            window.send(request.link().output(), reply, rest, request.cost());
         }
     }
 

@@ -12,6 +12,7 @@ import io.matriarch.core.tree.TxnResult;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.KeeperRequest;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.WatchEvent;
 import io.matriarch.wire.quorum.SessionTouch;
@@ -87,7 +88,7 @@ public final class ClientService {
         this.memory = new ClientMemory(database, connections, watches, window, evictions);
         this.blocked = new BlockedSessions(sessions, connections);
         this.handshakes = new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
-        this.keeper = new KeeperService(config, serving, out);
+        this.keeper = new KeeperService(config, serving::upstream, out);
         this.identification = new ClientAuthenticator(config.authentication(), connections, out, output);
         this.pipeline = new RequestPipeline(
                 access,
@@ -101,7 +102,7 @@ public final class ClientService {
                 backlog,
                 output,
                 keeper);
-        this.intake = new FrameIntake(serving, connections, handshakes, pipeline, backlog, window);
+        this.intake = new FrameIntake(serving, connections, handshakes, pipeline, backlog.throttle(), window);
         this.outcomes = new TransactionOutcomes(serving, connections, sessions, orphans, handshakes, pipeline);
         this.deferred = new DeferredWork(window, intake, watches);
         database.setListener(new Changes());
@@ -144,22 +145,20 @@ public final class ClientService {
             overdue.pause(now);
         }
         deferred.start(now);
-        ClientConnection link = new ClientConnection(client, now);
-        link.hasLinearizableReads = sessions.rules().hasLinearizableReads();
-        connections.add(link);
+        connections.add(now, client, sessions.rules().hasLinearizableReads());
     }
 
     /** Handles a frame from a client. Frames on connections that this server has closed are ignored. */
     public void clientFrame(Now now, LinkId id, Bytes frame) {
         ClientConnection link = connections.get(id);
-        if (link == null || link.phase == ClientConnection.Phase.CLOSING) {
+        if (link == null || link.isClosing()) {
             return;
         }
         output.received(link, now);
         noteEndOfLease(now);
-        if (link.phase == ClientConnection.Phase.ESTABLISHED) {
+        if (link.isEstablished()) {
             // Touch the session now, because the request may be held for a long time.
-            sessions.heardOf(now, link.sessionId, link.timeoutMillis);
+            sessions.heardOf(now, link.sessionId(), link.timeoutMillis());
         }
         intake.take(now, link, frame);
         memory.enforce(now);
@@ -193,7 +192,7 @@ public final class ClientService {
         if (link == null) {
             return false;
         }
-        window.taken(link);
+        window.taken(link.output());
         sessions.heardOf(now, link);
         intake.takeHeld(now, link);
         intake.sendToWaiting(now);
@@ -225,11 +224,12 @@ public final class ClientService {
     private void resolveRequestsInDoubt(Now now, Upstream through) {
         boolean isInDoubt = lost != null && through.mayYetPropose(lost);
         for (ClientConnection link : connections.copy()) {
-            if (link.phase == ClientConnection.Phase.ESTABLISHED && !sessions.isKnown(link.sessionId)) {
-                connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " ended");
-            } else if (keeper.isStranded(link)) {
+            if (link.isEstablished() && !sessions.isKnown(link.sessionId())) {
+                connections.close(link, "session 0x" + Long.toHexString(link.sessionId()) + " ended");
+            } else if (keeper.lacksLeaderSupport() && usesKeeperWrites(link)) {
                 connections.close(link, "it uses Keeper's operations, which the new leader does not support");
-            } else if (link.hasWriteInFlight() && (isInDoubt || (lost != null && pipeline.mayBeAbandoned(now, link)))) {
+            } else if (link.requests().hasWriteInFlight()
+                    && (isInDoubt || (lost != null && pipeline.mayBeAbandoned(now, link)))) {
                 connections.close(link, "the outcome of its last request is unknown");
             }
         }
@@ -237,6 +237,12 @@ public final class ClientService {
             orphans.clear();
         }
         connections.copy().forEach(pipeline::resend);
+    }
+
+    private static boolean usesKeeperWrites(ClientConnection link) {
+        return link.keeperDetector().isKeeperClient()
+                || link.requests().stream()
+                        .anyMatch(request -> request.isUnresolved() && KeeperRequest.isExtension(request.request()));
     }
 
     /** Stops serving and holds the connections. Forwarded requests are now in doubt. */
@@ -261,13 +267,10 @@ public final class ClientService {
         lost = mayPropose;
         sessions.local().stopClocks();
         for (ClientConnection link : connections.copy()) {
-            boolean isInHandshake = link.phase == ClientConnection.Phase.WAITING_FOR_LEASES
-                    || link.phase == ClientConnection.Phase.CREATING
-                    || link.phase == ClientConnection.Phase.REVALIDATING;
-            if (isInHandshake || link.mayHaveMoved || !pipeline.canResend(link)) {
+            if (link.dependsOnCurrentLeader() || !pipeline.canResend(link)) {
                 connections.close(link, reason);
             } else {
-                link.heldSinceNanos = now.nanos();
+                link.timers().startHolding(now);
             }
         }
         pipeline.forgetSyncs();
@@ -288,7 +291,7 @@ public final class ClientService {
 
     private void noteEndOfLease(Now now) {
         if (serving.hasLeaseJustEnded(now)) {
-            connections.all().forEach(link -> link.heldSinceNanos = now.nanos());
+            connections.all().forEach(link -> link.timers().startHolding(now));
         }
     }
 
@@ -317,7 +320,7 @@ public final class ClientService {
         out.trace(new TraceEvent.ReadOnlyChanged(false));
         sessions.local().endReadOnly();
         for (ClientConnection link : connections.copy()) {
-            if (link.isReadOnly) {
+            if (link.isReadOnly()) {
                 connections.close(link, reason);
             }
         }
@@ -379,10 +382,10 @@ public final class ClientService {
     /** Sends a watch event, unless the client lacks READ permission (CLIENT-13.4). */
     private void fired(LinkId id, WatchEvent event, List<Acl> acl, long zxid) {
         ClientConnection link = connections.get(id);
-        if (link != null && access.permitsReading(acl, link.identities)) {
+        if (link != null && access.permitsReading(acl, link.identities().list())) {
             output.send(link, Reply.notification(zxid, event));
-            if (link.restoring != null && zxid > 0) {
-                link.restoring.watches().notified(event);
+            if (zxid > 0) {
+                link.pendingSetWatches().notified(event);
             }
         }
     }
@@ -413,7 +416,7 @@ public final class ClientService {
         @Override
         public void replaced(Now now) {
             for (ClientConnection link : connections.copy()) {
-                if (link.phase != ClientConnection.Phase.CONNECTING) {
+                if (!link.isConnecting()) {
                     connections.close(link, "the database was replaced by a snapshot");
                 }
             }

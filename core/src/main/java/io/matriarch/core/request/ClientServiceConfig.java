@@ -160,9 +160,4 @@ public record ClientServiceConfig(
                 isAudited,
                 isWanted);
     }
-
-    /** Returns the negotiated timeout for a client that requests {@code wantedMillis} (CLIENT-3.2). */
-    int clampTimeoutMillis(int wantedMillis) {
-        return Math.max(minSessionTimeoutMillis, Math.min(maxSessionTimeoutMillis, wantedMillis));
-    }
 }

@@ -47,7 +47,7 @@ public final class ClientServiceMetrics {
     /** Resets the counters and latencies, either of each connection or of the whole server. */
     public void reset(boolean ofLinks) {
         if (ofLinks) {
-            connections.all().forEach(ClientConnection::resetStats);
+            connections.all().forEach(link -> link.traffic().reset());
         } else {
             output.reset();
             backlog.throttle().reset();
@@ -83,7 +83,7 @@ public final class ClientServiceMetrics {
     public WatchList watchesByConnection(int limit) {
         WatchList list = new WatchList(watches.totals(), limit, false);
         WatchTable.Visitor visitor = addingTo(list);
-        connections.all().forEach(link -> watches.visit(link.id, visitor));
+        connections.all().forEach(link -> watches.visit(link.id(), visitor));
         return list;
     }
 
@@ -94,7 +94,7 @@ public final class ClientServiceMetrics {
             return null;
         }
         WatchList list = new WatchList(watches.totals(), limit, false);
-        watches.visit(link.id, addingTo(list));
+        watches.visit(link.id(), addingTo(list));
         return IntStream.range(0, list.size()).mapToObj(list::path).toList();
     }
 
@@ -111,7 +111,7 @@ public final class ClientServiceMetrics {
             public void watch(LinkId id, String path) {
                 ClientConnection link = connections.get(id);
                 if (link != null) {
-                    list.add(link.sessionId, path);
+                    list.add(link.sessionId(), path);
                 }
             }
 

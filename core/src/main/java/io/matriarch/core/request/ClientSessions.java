@@ -84,9 +84,9 @@ final class ClientSessions {
 
     /** Records activity without a request: the client is reading responses, or this server has paused reading from it. */
     void heardOf(Now now, ClientConnection link) {
-        link.lastHeardNanos = now.nanos();
-        if (link.phase == ClientConnection.Phase.ESTABLISHED) {
-            heardOf(now, link.sessionId, link.timeoutMillis);
+        link.timers().heard(now);
+        if (link.isEstablished()) {
+            heardOf(now, link.sessionId(), link.timeoutMillis());
         }
     }
 

@@ -13,6 +13,32 @@ final class ConnectionTimeouts {
     private final ClientSessions sessions;
     private long nextScanNanos;
 
+    /** The times from which the timeouts of one connection run. */
+    static final class Timers {
+        private final long upNanos;
+        private long lastHeardNanos;
+        private long heldSinceNanos;
+
+        Timers(Now now) {
+            this.upNanos = now.nanos();
+            this.lastHeardNanos = now.nanos();
+        }
+
+        /** Restarts the timeout for a silent client. */
+        void heard(Now now) {
+            lastHeardNanos = now.nanos();
+        }
+
+        /** Starts the timeout for this server to serve the connection. */
+        void startHolding(Now now) {
+            heldSinceNanos = now.nanos();
+        }
+
+        long lastHeardNanos() {
+            return lastHeardNanos;
+        }
+    }
+
     ConnectionTimeouts(
             ClientServiceConfig config, ServingState serving, ClientConnections connections, ClientSessions sessions) {
         this.config = config;
@@ -38,9 +64,10 @@ final class ConnectionTimeouts {
     void close(Now now) {
         pause(now);
         for (ClientConnection link : connections.copy()) {
-            link.trim();
+            link.requests().trim();
+            link.output().trim();
             boolean isServed = serving.serves(now, link);
-            if (link.isPaused && isServed) {
+            if (link.requests().isPaused() && isServed) {
                 sessions.heardOf(now, link);
             }
             String reason = reason(now, link, isServed);
@@ -52,19 +79,22 @@ final class ConnectionTimeouts {
 
     /** Returns the reason to close the connection, or null to keep it. {@code isServed} is false while its frames are being held. */
     private @Nullable String reason(Now now, ClientConnection link, boolean isServed) {
-        if (link.phase == ClientConnection.Phase.CONNECTING) {
-            if (link.inbox.isEmpty()) {
-                return now.millisSince(link.upNanos) > config.handshakeMillis() ? "connect request timed out" : null;
+        Timers timers = link.timers();
+        if (link.isConnecting()) {
+            if (!link.requests().hasHeld()) {
+                return now.millisSince(timers.upNanos) > config.handshakeMillis() ? "connect request timed out" : null;
             }
-            return now.millisSince(link.heldSinceNanos) > config.tickMillis() ? "this server is not serving" : null;
+            return now.millisSince(timers.heldSinceNanos) > config.tickMillis() ? "this server is not serving" : null;
         }
         if (!link.hasSession()) {
             return null;
         }
         if (!isServed) {
-            return now.millisSince(link.heldSinceNanos) > link.timeoutMillis / 3 ? "this server is not serving" : null;
+            return now.millisSince(timers.heldSinceNanos) > link.timeoutMillis() / 3
+                    ? "this server is not serving"
+                    : null;
         }
-        boolean isSilent = !link.isPaused && now.millisSince(link.lastHeardNanos) > link.timeoutMillis;
+        boolean isSilent = !link.requests().isPaused() && now.millisSince(timers.lastHeardNanos) > link.timeoutMillis();
         return isSilent ? "no request received within the session timeout" : null;
     }
 }

@@ -8,7 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Counts the work that each connection causes. A connection that has used its {@link WorkBudget} waits in a queue for a new one. */
 final class ConnectionTurns {
     private final WorkBudget budget;
-    private final Set<ClientConnection> waiting = new LinkedHashSet<>();
+    private final Set<ConnectionOutput> waiting = new LinkedHashSet<>();
+
+    /** The work that one connection has caused since its last turn. */
+    static final class Work {
+        private long spentUnits;
+    }
 
     ConnectionTurns(WorkBudget budget) {
         this.budget = budget;
@@ -18,24 +23,28 @@ final class ConnectionTurns {
         return budget;
     }
 
-    void charge(ClientConnection link, long units) {
+    void charge(ConnectionOutput output, long units) {
         if (units > budget.freeUnits()) {
-            link.spentUnits += units;
+            output.work().spentUnits += units;
         }
     }
 
     /** Whether the connection has budget left. If not, it joins the queue. */
-    boolean mayContinue(ClientConnection link) {
-        if (link.spentUnits < budget.units()) {
+    boolean mayContinue(ConnectionOutput output) {
+        if (output.work().spentUnits < budget.units()) {
             return true;
         }
-        waiting.add(link);
+        waiting.add(output);
         return false;
     }
 
     /** Gives the connection a turn, because output became ready outside one. */
-    void schedule(ClientConnection link) {
-        waiting.add(link);
+    void schedule(ConnectionOutput output) {
+        waiting.add(output);
+    }
+
+    long spentUnits(ConnectionOutput output) {
+        return output.work().spentUnits;
     }
 
     int waitingCount() {
@@ -44,18 +53,18 @@ final class ConnectionTurns {
 
     /** Renews the budget of the connection that has waited longest, and returns that connection. Returns null if none is waiting. */
     @Nullable
-    ClientConnection next() {
-        Iterator<ClientConnection> oldestFirst = waiting.iterator();
+    ConnectionOutput next() {
+        Iterator<ConnectionOutput> oldestFirst = waiting.iterator();
         if (!oldestFirst.hasNext()) {
             return null;
         }
-        ClientConnection link = oldestFirst.next();
+        ConnectionOutput output = oldestFirst.next();
         oldestFirst.remove();
-        link.spentUnits = 0;
-        return link;
+        output.work().spentUnits = 0;
+        return output;
     }
 
-    void drop(ClientConnection link) {
-        waiting.remove(link);
+    void drop(ConnectionOutput output) {
+        waiting.remove(output);
     }
 }

@@ -46,7 +46,7 @@ final class DeferredSessions {
             return false;
         }
         waiting.add(
-                new Waiting(link, now.plusMillis(Math.min(MAX_WAIT_MILLIS, link.timeoutMillis / SHARE_OF_TIMEOUT))));
+                new Waiting(link, now.plusMillis(Math.min(MAX_WAIT_MILLIS, link.timeoutMillis() / SHARE_OF_TIMEOUT))));
         return true;
     }
 

@@ -46,23 +46,19 @@ final class DeferredWork {
         watches.continueRemovals(units);
         long spent = 0;
         for (int left = turns.waitingCount(); left > 0 && spent < units; left--) {
-            ClientConnection link = turns.next();
-            if (link != null) {
-                resume(now, link);
-                spent += Math.max(1, link.spentUnits);
+            ConnectionOutput output = turns.next();
+            if (output != null) {
+                window.sendWaiting(output);
+                intake.resume(now, output.id());
+                spent += Math.max(1, turns.spentUnits(output));
             }
         }
-        ClientConnection finished = window.advanceRead();
+        ConnectionOutput finished = window.advanceRead();
         if (finished != null) {
             window.sendWaiting(finished);
             // Connections that wait to start a read go before this one's next request.
             intake.sendToWaiting(now);
-            intake.takeHeldIfOpen(now, finished);
+            intake.resume(now, finished.id());
         }
-    }
-
-    private void resume(Now now, ClientConnection link) {
-        window.sendWaiting(link);
-        intake.takeHeldIfOpen(now, link);
     }
 }

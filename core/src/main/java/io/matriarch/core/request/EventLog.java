@@ -34,13 +34,17 @@ final class EventLog {
         int runs;
     }
 
-    /** Consecutive events of one connection. It is never empty. */
+    /** Consecutive events of one connection. A queue never holds an empty run. */
     static final class Run implements Unsent {
         private final Segment segment;
         private final BitSet slots = new BitSet(SEGMENT_EVENTS);
 
         private Run(Segment segment) {
             this.segment = segment;
+        }
+
+        boolean isEmpty() {
+            return slots.isEmpty();
         }
 
         Reply first() {
@@ -52,42 +56,45 @@ final class EventLog {
         return heapBytes;
     }
 
-    /** Appends an event to the queue of {@code link}. Consecutive calls with the same {@link WatchEvent} instance share it. */
+    /**
+     * Stores an event for a queue that ends with {@code tail}. Consecutive calls with the same {@link WatchEvent} instance share it.
+     *
+     * @return the run to append to the queue, or null if the event extends {@code tail}
+     */
     @SuppressWarnings("ReferenceEquality") // equal events of two changes are two events
-    void add(ClientConnection link, Reply event) {
+    @Nullable
+    Run add(@Nullable Unsent tail, Reply event) {
         Reply last = newest.size == 0 ? null : newest.events[newest.size - 1];
         if (last == null || last.body() != event.body()) {
             newest = newest.size == SEGMENT_EVENTS ? new Segment() : newest;
             newest.events[newest.size++] = event;
             heapBytes += heapBytesOf(event);
         }
-        lastRun(link).slots.set(newest.size - 1);
+        Run run = runAfter(tail);
+        run.slots.set(newest.size - 1);
         newest.readers[newest.size - 1]++;
-        link.unsentEventBytes += ReplySize.of(event);
+        return run == tail ? null : run;
     }
 
-    private Run lastRun(ClientConnection link) {
-        if (link.unsent.peekLast() instanceof Run run && run.segment == newest) {
+    private Run runAfter(@Nullable Unsent tail) {
+        if (tail instanceof Run run && run.segment == newest) {
             return run;
         }
         Run run = new Run(newest);
-        link.postpone(run);
         heapBytes += RUN_BYTES + (newest.runs++ == 0 ? SEGMENT_BYTES : 0);
         return run;
     }
 
-    /** Removes and returns the first event of {@code run}, which is the head of the queue of {@code link}. */
-    Reply remove(ClientConnection link, Run run) {
+    /** Removes and returns the first event of {@code run}. */
+    Reply remove(Run run) {
         Reply event = run.first();
         int slot = run.slots.nextSetBit(0);
         run.slots.clear(slot);
-        link.unsentEventBytes -= ReplySize.of(event);
         if (--run.segment.readers[slot] == 0) {
             run.segment.events[slot] = null;
             heapBytes -= heapBytesOf(event);
         }
-        if (run.slots.isEmpty()) {
-            link.unsent.remove();
+        if (run.isEmpty()) {
             heapBytes -= RUN_BYTES + (--run.segment.runs == 0 ? SEGMENT_BYTES : 0);
         }
         return event;

@@ -46,12 +46,13 @@ final class Evictions {
     /** Frees the output of {@code link}, which may be done while watches fire. {@link #complete} must follow in the same step. */
     void begin(ClientConnection link, Cause cause, String reason) {
         pending.add(new Eviction(link, cause, reason, cause == Cause.WATCHES || couldMissEvents(link)));
-        link.isEvicted = true;
-        window.drop(link);
+        link.output().evict(window);
     }
 
     boolean couldMissEvents(ClientConnection link) {
-        return link.unsentEventBytes > 0 || link.restoring != null || watches.hasPersistent(link.id);
+        return link.output().unsentEventBytes() > 0
+                || link.pendingSetWatches().isInProgress()
+                || watches.hasPersistent(link.id());
     }
 
     /** Closes the connections that were passed to {@link #begin}. */
@@ -63,7 +64,7 @@ final class Evictions {
             if (next.endsSession) {
                 end(now, next.link);
             } else {
-                connections.rememberSlowReader(next.link.sessionId);
+                connections.rememberSlowReader(next.link.sessionId());
             }
         }
     }
@@ -77,7 +78,7 @@ final class Evictions {
 
     /** Only schedules the request, which may not be submitted while a transaction is being applied. */
     private void end(Now now, ClientConnection link) {
-        ending.put(link.sessionId, now.nanos());
+        ending.put(link.sessionId(), now.nanos());
         deadlineNanos = now.nanos();
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.wire.Bytes;
@@ -13,7 +14,7 @@ final class FrameIntake {
     private final ClientConnections connections;
     private final Handshakes handshakes;
     private final RequestPipeline pipeline;
-    private final RequestBacklog backlog;
+    private final RequestThrottle throttle;
     private final SendWindow window;
     private boolean isSuspended;
 
@@ -22,19 +23,19 @@ final class FrameIntake {
             ClientConnections connections,
             Handshakes handshakes,
             RequestPipeline pipeline,
-            RequestBacklog backlog,
+            RequestThrottle throttle,
             SendWindow window) {
         this.serving = serving;
         this.connections = connections;
         this.handshakes = handshakes;
         this.pipeline = pipeline;
-        this.backlog = backlog;
+        this.throttle = throttle;
         this.window = window;
     }
 
     /** Processes or holds a frame that has just arrived on {@code link}. */
     void take(Now now, ClientConnection link, Bytes frame) {
-        if (!backlog.throttle().admits(frame.length())) {
+        if (!throttle.admits(frame.length())) {
             connections.refuse(
                     now,
                     link,
@@ -43,30 +44,31 @@ final class FrameIntake {
         } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
-            window.overtake(link, new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
+            window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
         } else {
-            if (!serving.serves(now, link) && link.inbox.isEmpty() && link.phase == ClientConnection.Phase.CONNECTING) {
-                link.heldSinceNanos = now.nanos();
+            if (!serving.serves(now, link) && !link.requests().hasHeld() && link.isConnecting()) {
+                link.timers().startHolding(now);
             }
-            backlog.hold(link, frame, now);
+            link.requests().hold(now, frame);
         }
-        backlog.pauseIfFull(link);
+        link.requests().pauseIfFull();
     }
 
     private static boolean isHeldBack(ClientConnection link) {
-        return (link.isWaitingForTurn || link.waiter != null) && link.awaitedBytes == 0;
+        return (link.requests().isWaitingForTurn() || link.output().isWaitingForOthers())
+                && !link.output().unread().isAwaited();
     }
 
     private boolean mayProceed(Now now, ClientConnection link) {
-        return serving.serves(now, link) && link.inbox.isEmpty() && !link.isOutputBlocked() && mayTake(link);
+        return serving.serves(now, link) && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
     }
 
     private static boolean mayTake(ClientConnection link) {
-        return link.phase == ClientConnection.Phase.CONNECTING || link.phase == ClientConnection.Phase.ESTABLISHED;
+        return link.isConnecting() || link.isEstablished();
     }
 
     private void proceed(Now now, ClientConnection link, Bytes frame, long receivedNanos) {
-        if (link.phase == ClientConnection.Phase.CONNECTING) {
+        if (link.isConnecting()) {
             handshakes.begin(now, link, frame);
         } else {
             pipeline.take(now, link, frame, receivedNanos);
@@ -94,6 +96,11 @@ final class FrameIntake {
         takeTurns(now);
     }
 
+    /** Like {@link #takeHeldIfOpen}, for a connection that flow control has released. */
+    void resume(Now now, LinkId id) {
+        takeHeldIfOpen(now, connections.get(id));
+    }
+
     /** Sends the replies that are due, and processes held frames until one has to wait. */
     void takeHeld(Now now, ClientConnection link) {
         if (isSuspended) {
@@ -102,18 +109,18 @@ final class FrameIntake {
         if (serving.serves(now, link)) {
             pipeline.answerDue(now, link);
         }
-        while (serving.serves(now, link) && !link.inbox.isEmpty() && !link.isOutputBlocked()) {
-            if (link.phase == ClientConnection.Phase.CLOSING) {
-                backlog.dropHeld(link);
+        while (serving.serves(now, link) && link.requests().hasHeld() && !link.isOutputBlocked()) {
+            if (link.isClosing()) {
+                link.requests().dropHeld();
                 return;
             }
-            if (!mayTake(link) || pipeline.mustWait(link, link.inbox.peek().frame())) {
+            if (!mayTake(link) || pipeline.mustWait(link, link.requests().firstHeld())) {
                 break;
             }
-            ClientConnection.HeldFrame held = backlog.release(link);
+            RequestQueue.HeldFrame held = link.requests().release();
             proceed(now, link, held.frame(), held.receivedNanos());
         }
-        backlog.resumeIfDrained(link);
+        link.requests().resumeIfDrained();
     }
 
     /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */
@@ -121,20 +128,27 @@ final class FrameIntake {
         if (isSuspended) {
             return;
         }
-        ClientConnection waiting = window.nextWaiting(pipeline::currentCost);
+        ConnectionOutput waiting = window.nextWaiting(pipeline::currentCost);
         while (waiting != null) {
             window.sendWaiting(waiting);
-            takeHeld(now, waiting);
+            takeHeldOf(now, waiting.id());
             waiting = window.nextWaiting(pipeline::currentCost);
         }
         takeTurns(now);
     }
 
     private void takeTurns(Now now) {
-        ClientConnection next = isSuspended ? null : backlog.throttle().next();
+        LinkId next = isSuspended ? null : throttle.next();
         while (next != null) {
-            takeHeld(now, next);
-            next = backlog.throttle().next();
+            takeHeldOf(now, next);
+            next = throttle.next();
+        }
+    }
+
+    private void takeHeldOf(Now now, LinkId id) {
+        ClientConnection link = connections.get(id);
+        if (link != null) {
+            takeHeld(now, link);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ConnectRequest;
-import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.SessionPassword;
@@ -96,9 +95,7 @@ final class Handshakes {
                             + Long.toHexString(lastApplied));
             return;
         }
-        link.hasReadOnly = request.hasReadOnly();
-        link.isReadOnly = serving.isReadOnly();
-        link.timeoutMillis = config.clampTimeoutMillis(request.timeoutMillis());
+        link.negotiate(request, config, serving.isReadOnly());
         if (request.sessionId() == 0) {
             open(now, link);
         } else if (serving.isReadOnly() && !sessions.isLocal(request.sessionId())) {
@@ -109,7 +106,7 @@ final class Handshakes {
                     Cause.NO_QUORUM,
                     "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
         } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
-            link.sessionId = request.sessionId();
+            link.bind(request.sessionId());
             newcomers.returned(now);
             resume(now, link);
         } else {
@@ -125,11 +122,11 @@ final class Handshakes {
     /** Starts a new session. During a lease wait the connection is held, so that the client does not back off. */
     private void open(Now now, ClientConnection link) {
         if (!serving.isReadOnly() && LeaseWait.isInProgress(database.tree())) {
-            link.phase = ClientConnection.Phase.WAITING_FOR_LEASES;
+            link.awaitLeases();
         } else if (serving.isReadOnly() || sessions.rules().hasLocal()) {
             openLocal(now, link);
         } else {
-            link.phase = ClientConnection.Phase.CREATING;
+            link.awaitCreation();
             if (!newcomers.mustWait(now, link)) {
                 create(now, link);
             }
@@ -148,7 +145,7 @@ final class Handshakes {
         }
         releaseNanos = Long.MAX_VALUE;
         List<ClientConnection> held = connections.all().stream()
-                .filter(link -> link.phase == ClientConnection.Phase.WAITING_FOR_LEASES)
+                .filter(ClientConnection::isWaitingForLeases)
                 .toList();
         held.forEach(link -> open(now, link));
         return held;
@@ -171,10 +168,16 @@ final class Handshakes {
     }
 
     private void create(Now now, ClientConnection link) {
-        link.sessionId = sessions.newId(now);
-        creating.put(link.sessionId, link);
-        Bytes body = new Request.CreateSession(link.timeoutMillis).encode();
-        serving.upstream().submit(new WriteRequest(link.sessionId, 0, OpCode.CREATE_SESSION, body, link.identities));
+        link.bind(sessions.newId(now));
+        creating.put(link.sessionId(), link);
+        Bytes body = new Request.CreateSession(link.timeoutMillis()).encode();
+        serving.upstream()
+                .submit(new WriteRequest(
+                        link.sessionId(),
+                        0,
+                        OpCode.CREATE_SESSION,
+                        body,
+                        link.identities().list()));
     }
 
     /**
@@ -190,9 +193,9 @@ final class Handshakes {
                     "this server has reached its limit of " + sessions.local().count() + " local sessions");
             return;
         }
-        link.sessionId = sessions.newId(now);
-        sessions.local().open(now, link.sessionId, link.timeoutMillis, link.isReadOnly);
-        sessions.opened(link.sessionId, link.timeoutMillis);
+        link.bind(sessions.newId(now));
+        sessions.local().open(now, link.sessionId(), link.timeoutMillis(), link.isReadOnly());
+        sessions.opened(link.sessionId(), link.timeoutMillis());
         accept(now, link);
     }
 
@@ -204,9 +207,9 @@ final class Handshakes {
         if (blocked.refuses(link)) {
             return;
         }
-        connections.closeOf(link.sessionId, link, "connection");
-        boolean isInDoubt = !serving.isReadOnly() && orphans.has(link.sessionId);
-        if (sessions.isLocal(link.sessionId) && !isInDoubt) {
+        connections.closeOf(link.sessionId(), link, "connection");
+        boolean isInDoubt = !serving.isReadOnly() && orphans.has(link.sessionId());
+        if (sessions.isLocal(link.sessionId()) && !isInDoubt) {
             accept(now, link);
         } else {
             revalidate(link);
@@ -214,11 +217,11 @@ final class Handshakes {
     }
 
     private void revalidate(ClientConnection link) {
-        link.phase = ClientConnection.Phase.REVALIDATING;
+        link.awaitRevalidation();
         revalidating
-                .computeIfAbsent(link.sessionId, session -> new ArrayDeque<>(2))
+                .computeIfAbsent(link.sessionId(), session -> new ArrayDeque<>(2))
                 .add(link);
-        serving.upstream().revalidate(link.sessionId, link.timeoutMillis);
+        serving.upstream().revalidate(link.sessionId(), link.timeoutMillis());
     }
 
     /** Completes a handshake after its createSession was applied. Returns the connection, or null if it is no longer open. */
@@ -228,7 +231,7 @@ final class Handshakes {
         if (link == null || !link.isOpen()) {
             return null;
         }
-        sessions.opened(sessionId, link.timeoutMillis);
+        sessions.opened(sessionId, link.timeoutMillis());
         accept(now, link);
         return link;
     }
@@ -267,23 +270,14 @@ final class Handshakes {
     }
 
     private void accept(Now now, ClientConnection link) {
-        output.send(
-                link,
-                new ConnectResponse(
-                        link.timeoutMillis,
-                        link.sessionId,
-                        SessionPassword.of(link.sessionId),
-                        link.hasReadOnly,
-                        link.isReadOnly));
-        connections.closeOf(link.sessionId, link, "connection");
-        link.phase = ClientConnection.Phase.ESTABLISHED;
-        link.lastHeardNanos = now.nanos();
+        output.send(link, link.establish(now));
+        connections.closeOf(link.sessionId(), link, "connection");
         connections.established(link);
-        sessions.heardOf(now, link.sessionId, link.timeoutMillis);
+        sessions.heardOf(now, link.sessionId(), link.timeoutMillis());
     }
 
     private void reject(Now now, ClientConnection link, Cause cause, String reason) {
-        output.send(link, ConnectResponse.expired(link.hasReadOnly));
+        output.send(link, link.expiredResponse());
         connections.refuse(now, link, cause, reason);
     }
 }

@@ -16,7 +16,7 @@ final class KeeperListings {
 
     private final SlicedRead read;
     private final Predicate<Znode> isReadable;
-    private int visitsLeft = KeeperReads.MAX_VISITED_ZNODES;
+    private int visitsLeft = ReadWork.MAX_VISITED_ZNODES;
 
     KeeperListings(SlicedRead read, Predicate<Znode> isReadable) {
         this.read = read;

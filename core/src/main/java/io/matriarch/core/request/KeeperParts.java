@@ -9,7 +9,7 @@ import io.matriarch.wire.txn.SubTxn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the parts of a transaction back to the operations of its request. It reverses {@link KeeperChanges}. */
+/** Maps the parts of a transaction back to the operations of its request. One recursive removal can have many parts. */
 final class KeeperParts {
     private KeeperParts() {}
 

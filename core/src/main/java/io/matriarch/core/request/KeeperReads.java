@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers one read that is or contains a Keeper operation, or addresses a virtual path (KEEPER-2, KEEPER-3, KEEPER-5). */
 final class KeeperReads {
-    /** The most znodes that the recursive lists of one request visit. */
-    static final int MAX_VISITED_ZNODES = 100_000;
 
     /** The version that makes clients older than the flags use filtered lists and multi-reads. */
     private static final Bytes API_VERSION = Bytes.utf8("2");
@@ -36,8 +34,8 @@ final class KeeperReads {
     private final KeeperService keeper;
     private final DataTree tree;
     private final WatchTable watches;
-    private final QueuedRequest request;
-    private final AccessControl access;
+    private final KeeperClientDetector client;
+    private final int xid;
     private final ReadHandler standard;
     private final ReadWork work;
     private long bytesLeft;
@@ -53,25 +51,25 @@ final class KeeperReads {
             KeeperService keeper,
             Database database,
             WatchTable watches,
-            QueuedRequest request,
-            AccessControl access,
+            KeeperClientDetector client,
+            int xid,
+            ReadHandler standard,
             ReadWork work) {
         this.work = work;
         this.keeper = keeper;
         this.tree = database.tree();
         this.watches = watches;
-        this.request = request;
-        this.access = access;
-        this.standard = new ReadHandler(database, watches, request, access, work);
+        this.client = client;
+        this.xid = xid;
+        this.standard = standard;
         this.bytesLeft = Math.min(ReadHandler.MAX_MULTI_READ_BYTES, work.maxBytes());
     }
 
-    /** Whether this class answers {@code request} on a server that has the setting. */
-    static boolean handles(QueuedRequest request) {
-        Request read = request.request;
+    /** Whether this class answers {@code read} on a server that has the setting. */
+    static boolean handles(Request read, KeeperClientDetector client) {
         return virtualPath(read) != null
                 || read instanceof Request.Check
-                || (read instanceof Request.MultiRead && request.link.isOfKeeperClient())
+                || (read instanceof Request.MultiRead && client.isKeeperClient())
                 || KeeperRequest.isExtension(read);
     }
 
@@ -81,16 +79,13 @@ final class KeeperReads {
         return path != null && KeeperFlag.isVirtualPath(path) ? path : null;
     }
 
-    Reply answer() {
-        Request read = request.request;
-        ClientConnection link = request.link;
+    Reply answer(Request read) {
         if (read instanceof Request.MultiRead multi) {
             return multiRead(multi.ops());
         }
         Reply reply = evaluate(read);
         if (virtualPath(read) != null) {
-            link.hasReadKeeperFlags |= read instanceof Request.GetData && reply.err() == ErrorCode.OK;
-            link.hasProbedKeeperFlags |= read instanceof Request.Exists;
+            client.observe(read, reply.err());
         }
         watch(read, reply.err());
         limitRest();
@@ -116,7 +111,7 @@ final class KeeperReads {
     }
 
     private OpResult resultOf(int type, Reply part) {
-        return part.err() == ErrorCode.OK || request.link.isOfKeeperClient()
+        return part.err() == ErrorCode.OK || client.isKeeperClient()
                 ? new OpResult(type, part.err(), part.body())
                 : OpResult.failed(part.err());
     }
@@ -127,7 +122,7 @@ final class KeeperReads {
 
     /** Sets a watch. A new one is removed again if the sliced part of the request fails. */
     private void addWatch(String path, WatchKind kind) {
-        LinkId link = request.link.id;
+        LinkId link = work.link();
         if (work.isSliced() && !watches.has(link, path, kind)) {
             work.sliced().ifTooLarge(() -> work.revokeWatch(watches, path, kind));
             if (kind == WatchKind.CHILD) {
@@ -155,7 +150,7 @@ final class KeeperReads {
     }
 
     private KeeperListings listings() {
-        listings = listings == null ? new KeeperListings(work.sliced(), this::isReadable) : listings;
+        listings = listings == null ? new KeeperListings(work.sliced(), standard::isReadable) : listings;
         return listings;
     }
 
@@ -165,11 +160,11 @@ final class KeeperReads {
         if (virtual != null) {
             return virtual(virtual, read instanceof Request.GetData);
         } else if (read instanceof Request.GetData r) {
-            return standard.to(request.xid, new Request.GetData(r.path(), false));
+            return standard.to(xid, new Request.GetData(r.path(), false));
         } else if (read instanceof Request.Exists r) {
-            return standard.to(request.xid, new Request.Exists(r.path(), false));
+            return standard.to(xid, new Request.Exists(r.path(), false));
         } else if (read instanceof Request.GetChildren r) {
-            return standard.to(request.xid, new Request.GetChildren(r.path(), false, r.withStat()));
+            return standard.to(xid, new Request.GetChildren(r.path(), false, r.withStat()));
         } else if (read instanceof KeeperRequest.FilteredList r) {
             return filteredList(r);
         } else if (read instanceof KeeperRequest.ListWithData r) {
@@ -212,7 +207,7 @@ final class KeeperReads {
 
     private Reply check(KeeperRequest check) {
         Znode node = tree.find(check.path());
-        if (node != null && !isReadable(node)) {
+        if (node != null && !standard.isReadable(node)) {
             return failed(ErrorCode.NO_AUTH);
         }
         return failed(KeeperChecks.evaluate(check, node == null ? null : node.stat()));
@@ -220,7 +215,7 @@ final class KeeperReads {
 
     private Reply filteredList(KeeperRequest.FilteredList list) {
         if (list.filter() == Filter.ALL) {
-            return standard.to(request.xid, new Request.GetChildren(list.path(), false, true));
+            return standard.to(xid, new Request.GetChildren(list.path(), false, true));
         }
         Reply reply =
                 listWithData(new KeeperRequest.ListWithData(list.path(), list.watch(), list.filter(), false, false));
@@ -231,7 +226,7 @@ final class KeeperReads {
 
     private Reply listWithData(KeeperRequest.ListWithData list) {
         Znode parent = tree.find(list.path());
-        if (parent == null || !isReadable(parent)) {
+        if (parent == null || !standard.isReadable(parent)) {
             return failed(parent == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
         }
         int index = results == null ? 0 : results.size();
@@ -241,21 +236,17 @@ final class KeeperReads {
 
     private Reply listRecursive(KeeperRequest.ListRecursive list) {
         Znode root = tree.find(list.path());
-        if (root == null || !isReadable(root)) {
+        if (root == null || !standard.isReadable(root)) {
             return failed(root == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
         }
         return done(new KeeperResponse.Descendants(listings().descendants(root, list.limit())));
     }
 
-    private boolean isReadable(Znode node) {
-        return access.permitsReading(node.acl(), request.identities);
-    }
-
     private Reply done(Response body) {
-        return new Reply(request.xid, tree.lastApplied().value(), ErrorCode.OK, body);
+        return new Reply(xid, tree.lastApplied().value(), ErrorCode.OK, body);
     }
 
     private Reply failed(int err) {
-        return Reply.failed(request.xid, tree.lastApplied().value(), err);
+        return Reply.failed(xid, tree.lastApplied().value(), err);
     }
 }

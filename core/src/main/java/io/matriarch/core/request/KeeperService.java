@@ -13,14 +13,19 @@ import io.matriarch.wire.quorum.KeeperMembers.Support;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which of ClickHouse Keeper's extensions this server announces and accepts (KEEPER-2, KEEPER-6). It outlives role changes. */
 public final class KeeperService {
     private final ClientServiceConfig config;
-    private final ServingState serving;
+
+    /** Supplies null while there is no quorum. */
+    private final Supplier<@Nullable Upstream> upstream;
+
     private final EffectSink out;
     private final Support own;
     private final long[] received = new long[OpCode.LIST_RECURSIVE - OpCode.FILTERED_LIST + 1];
@@ -30,9 +35,9 @@ public final class KeeperService {
     private Consumer<KeeperMembers> store = changed -> {};
     private @Nullable KeeperAnnouncement logged;
 
-    KeeperService(ClientServiceConfig config, ServingState serving, EffectSink out) {
+    KeeperService(ClientServiceConfig config, Supplier<@Nullable Upstream> upstream, EffectSink out) {
         this.config = config;
-        this.serving = serving;
+        this.upstream = upstream;
         this.out = out;
         Support enabled = config.znodes().grantsTtl() ? Support.TTL : Support.ENABLED;
         this.own = config.znodes().hasKeeper() ? enabled : Support.DISABLED;
@@ -74,7 +79,7 @@ public final class KeeperService {
 
     /** Logs the announcement if clients can read it and it has changed. Missing flags are a warning with the reason. */
     void logChange() {
-        KeeperAnnouncement now = isEnabled() && serving.hasQuorum() ? announcement() : logged;
+        KeeperAnnouncement now = isEnabled() && upstream.get() != null ? announcement() : logged;
         if (now != null && !now.equals(logged)) {
             logged = now;
             String text = "announces " + now.flags().size() + " Keeper feature flags";
@@ -108,7 +113,7 @@ public final class KeeperService {
                 own,
                 membership == null ? List.of() : membership.active().voters(),
                 members);
-        return ofVoters.flags().isEmpty() || !serving.hasQuorum() || acceptsWrites()
+        return ofVoters.flags().isEmpty() || upstream.get() == null || acceptsWrites()
                 ? ofVoters
                 : KeeperAnnouncement.off("the server that this one replicates from cannot forward Keeper's writes");
     }
@@ -116,8 +121,8 @@ public final class KeeperService {
     // --- requests ------------------------------------------------------------------------------------------------
 
     /** Whether {@code opcode} is an extension that the connection may send alone. */
-    boolean knows(ClientConnection link, int opcode) {
-        return (isEnabled() && KeeperRequest.isOpcode(opcode)) || (opcode == OpCode.CHECK && link.isOfKeeperClient());
+    boolean knows(KeeperClientDetector client, int opcode) {
+        return (isEnabled() && KeeperRequest.isOpcode(opcode)) || (opcode == OpCode.CHECK && client.isKeeperClient());
     }
 
     /** Decodes a request, with the extensions if they are enabled. */
@@ -144,16 +149,11 @@ public final class KeeperService {
     }
 
     private boolean acceptsWrites() {
-        return serving.upstream().acceptsKeeperWrites();
+        return Objects.requireNonNull(upstream.get()).acceptsKeeperWrites();
     }
 
-    /** Whether the connection must be closed because it relies on writes that the new leader cannot read. */
-    boolean isStranded(ClientConnection link) {
-        return isEnabled()
-                && !acceptsWrites()
-                && (link.isOfKeeperClient()
-                        || link.queue.stream()
-                                .anyMatch(request ->
-                                        request.isUnresolved() && KeeperRequest.isExtension(request.request)));
+    /** Whether this server has the setting, but its leader cannot read Keeper's writes. Call it only while there is a quorum. */
+    boolean lacksLeaderSupport() {
+        return isEnabled() && !acceptsWrites();
     }
 }

@@ -1,10 +1,8 @@
 package io.matriarch.core.request;
 
-import io.matriarch.core.port.Now;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements linearizable reads on any server (CLIENT-16). Each read waits for an internal sync whose reply is not sent to the client. A
@@ -13,31 +11,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinearizableReads {
     /** The pseudo-scheme of the auth request that enables linearizable reads. */
-    static final String SCHEME = "matriarch";
+    private static final String SCHEME = "matriarch";
 
     private static final Bytes OPTION = Bytes.utf8("reads=linearizable");
-    private static final Request.Sync SYNC = new Request.Sync("/");
-    private static final Bytes BODY = SYNC.encode();
 
-    private LinearizableReads() {}
+    /** The sync that is forwarded to the leader. */
+    static final Request.Sync SYNC = new Request.Sync("/");
 
-    /** Whether the data of an auth request for {@link #SCHEME} requests linearizable reads. */
-    static boolean isRequested(@Nullable Bytes named) {
-        return OPTION.equals(named);
+    static final Bytes SYNC_BODY = SYNC.encode();
+
+    private boolean isEnabled;
+
+    /** Creates the state of one connection. */
+    LinearizableReads(boolean isEnabledForAll) {
+        this.isEnabled = isEnabledForAll;
     }
 
-    /** Returns the body of the sync that is forwarded to the leader. */
-    static Bytes body() {
-        return BODY;
+    /** Enables linearizable reads if {@code auth} requests them, and returns whether it does. */
+    boolean enableIfRequested(Request.Auth auth) {
+        boolean isRequested = SCHEME.equals(auth.scheme()) && OPTION.equals(auth.auth());
+        isEnabled |= isRequested;
+        return isRequested;
     }
 
-    /** Whether a sync must precede this request. Reads that arrive at the same instant share one sync. */
-    static boolean needsSync(Now now, QueuedRequest request) {
-        QueuedRequest last = request.link.lastSilentSync;
-        return request.link.hasLinearizableReads
-                && request.isRead()
-                && isLookup(request.opcode)
-                && !(last != null && last.isUnresolved() && last.receivedNanos == now.nanos());
+    /** Whether a sync must precede a read with this opcode. */
+    boolean needsSync(int opcode) {
+        return isEnabled && isLookup(opcode);
     }
 
     private static boolean isLookup(int opcode) {
@@ -48,15 +47,5 @@ final class LinearizableReads {
             case OpCode.CHECK, OpCode.CHECK_NOT_EXISTS, OpCode.CHECK_STAT -> true;
             default -> false;
         };
-    }
-
-    /** Creates the internal sync for a read that has just arrived. */
-    static QueuedRequest sync(Now now, ClientConnection link) {
-        QueuedRequest sync = new QueuedRequest(link, 0, OpCode.SYNC, BODY.length(), now.nanos());
-        sync.request = SYNC;
-        sync.isSilent = true;
-        sync.isForwarded = true;
-        link.lastSilentSync = sync;
-        return sync;
     }
 }

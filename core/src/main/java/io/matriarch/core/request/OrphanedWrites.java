@@ -13,10 +13,10 @@ final class OrphanedWrites {
 
     /** Records the in-flight writes of a closed connection. They can still become transactions. */
     void keep(ClientConnection link) {
-        for (QueuedRequest request : link.queue) {
+        for (QueuedRequest request : link.requests().stream().toList()) {
             if (request.isUnresolved() && !request.isSync()) {
                 bySession
-                        .computeIfAbsent(link.sessionId, session -> new ArrayDeque<>())
+                        .computeIfAbsent(link.sessionId(), session -> new ArrayDeque<>())
                         .add(request);
             }
         }
@@ -35,10 +35,10 @@ final class OrphanedWrites {
             return false;
         }
         @Nullable ArrayDeque<QueuedRequest> writes = bySession.get(sessionId);
-        if (writes == null || writes.stream().noneMatch(write -> write.xid == cxid)) {
+        if (writes == null || writes.stream().noneMatch(write -> write.xid() == cxid)) {
             return false;
         }
-        while (writes.remove().xid != cxid) {
+        while (writes.remove().xid() != cxid) {
             // Skip writes that a leader received but never proposed.
         }
         if (writes.isEmpty()) {

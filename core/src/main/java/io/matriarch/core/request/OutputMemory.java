@@ -1,7 +1,6 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.database.HeapLedger;
-import java.util.List;
 
 /** Adds up the heap that responses and events use until clients have read them, and compares it with the ledger's limit (ADR 14). */
 final class OutputMemory {
@@ -17,6 +16,15 @@ final class OutputMemory {
     private long sixteenth;
     private long allowanceBytes;
     private long maxResponseBytes;
+
+    /** The heap that only one connection's output uses, as far as it is counted. */
+    static final class Charge {
+        private long bytes;
+
+        long bytes() {
+            return bytes;
+        }
+    }
 
     OutputMemory(HeapLedger ledger) {
         this.ledger = ledger;
@@ -43,9 +51,9 @@ final class OutputMemory {
         refresh();
     }
 
-    /** Changes the heap that only the output of {@code link} uses. */
-    void charge(ClientConnection link, long bytes) {
-        link.responseBytes += bytes;
+    /** Changes the heap that only {@code output} uses. */
+    void charge(ConnectionOutput output, long bytes) {
+        output.charge().bytes += bytes;
         responseBytes += bytes;
     }
 
@@ -82,18 +90,5 @@ final class OutputMemory {
         // Queued events are freed only by sending them, so they must not keep all output waiting.
         long queued = wanted > 4 * sixteenth ? events.heapBytes() : Math.min(events.heapBytes(), 7 * sixteenth);
         return held + queued + wanted + Math.min(wanted, sixteenth) - 13 * sixteenth;
-    }
-
-    /** The heap that the responses of {@code link} hold, with their part of what they share. */
-    long responseBytesOf(ClientConnection link) {
-        long bytes = link.responseBytes + shareBytes(link.sentPins) + shareBytes(link.awaitedPins);
-        for (Unsent unsent : link.unsent) {
-            bytes += unsent instanceof UnsentReply reply ? shareBytes(reply.pins) : 0;
-        }
-        return bytes;
-    }
-
-    private static long shareBytes(List<SharedBuffers.Pin> pins) {
-        return pins.stream().mapToLong(SharedBuffers.Pin::shareBytes).sum();
     }
 }

@@ -28,12 +28,21 @@ final class OutputQueue {
     /** The weight that each waiter would have received by now if all were served at once. */
     private long virtualTime;
 
+    /** The place of one connection in the queue. */
+    static final class Place {
+        private @Nullable Waiter waiter;
+
+        boolean isTaken() {
+            return waiter != null;
+        }
+    }
+
     static final class Waiter {
         private static final Comparator<Waiter> ORDER = Comparator.<Waiter>comparingLong(waiter -> waiter.finish)
-                .thenComparingLong(waiter -> waiter.link.id.value());
+                .thenComparingLong(waiter -> waiter.output.id().value());
 
-        final ClientConnection link;
-        final ReadCost cost;
+        private final ConnectionOutput output;
+        private final ReadCost cost;
         private final long finish;
 
         /** When a scan first saw it in its current queue, and at the head of the urgent one. */
@@ -41,10 +50,18 @@ final class OutputQueue {
 
         private @Nullable Now firstSince;
 
-        private Waiter(ClientConnection link, ReadCost cost, long finish) {
-            this.link = link;
+        private Waiter(ConnectionOutput output, ReadCost cost, long finish) {
+            this.output = output;
             this.cost = cost;
             this.finish = finish;
+        }
+
+        ConnectionOutput output() {
+            return output;
+        }
+
+        ReadCost cost() {
+            return cost;
         }
 
         /** How long it has been the next waiter without getting room. */
@@ -58,14 +75,14 @@ final class OutputQueue {
     }
 
     /** Returns whether the output may be built now. If not, queues the connection. */
-    boolean admit(ClientConnection link, ReadCost cost, boolean fits) {
+    boolean admit(ConnectionOutput output, ReadCost cost, boolean fits) {
         long finish = virtualTime + cost.weight();
-        if (fits && (urgent.isEmpty() || (!link.isSlowReader && finish < urgent.first().finish))) {
+        if (fits && (urgent.isEmpty() || (!output.unread().isSlowReader() && finish < urgent.first().finish))) {
             served(cost);
             return true;
         }
-        link.waiter = new Waiter(link, cost, finish);
-        (link.isSlowReader ? patient : urgent).add(link.waiter);
+        output.place().waiter = new Waiter(output, cost, finish);
+        (output.unread().isSlowReader() ? patient : urgent).add(output.place().waiter);
         return false;
     }
 
@@ -79,11 +96,11 @@ final class OutputQueue {
         virtualTime = isEmpty() ? 0 : virtualTime + cost.weight() / (urgent.size() + 1);
     }
 
-    void remove(ClientConnection link) {
-        if (link.waiter != null) {
-            urgent.remove(link.waiter);
-            patient.remove(link.waiter);
-            link.waiter = null;
+    void remove(ConnectionOutput output) {
+        if (output.place().waiter != null) {
+            urgent.remove(output.place().waiter);
+            patient.remove(output.place().waiter);
+            output.place().waiter = null;
         }
     }
 
@@ -118,7 +135,7 @@ final class OutputQueue {
 
     private void move(Waiter waiter, Set<Waiter> from, Set<Waiter> to) {
         from.remove(waiter);
-        waiter.link.waiter = new Waiter(waiter.link, waiter.cost, virtualTime + waiter.cost.weight());
-        to.add(waiter.link.waiter);
+        waiter.output.place().waiter = new Waiter(waiter.output, waiter.cost, virtualTime + waiter.cost.weight());
+        to.add(waiter.output.place().waiter);
     }
 }

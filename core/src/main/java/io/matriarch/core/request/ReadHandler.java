@@ -49,14 +49,20 @@ final class ReadHandler {
     private final AccessControl access;
     private final ReadWork work;
 
-    /** Creates a handler that checks permissions against the identities that the client had when {@code request} arrived. */
-    ReadHandler(Database database, WatchTable watches, QueuedRequest request, AccessControl access, ReadWork work) {
+    /** Creates a handler that checks permissions against the identities that the client had when its request arrived. */
+    ReadHandler(
+            Database database,
+            WatchTable watches,
+            AccessControl access,
+            long sessionId,
+            List<Id> identities,
+            ReadWork work) {
         this.work = work;
         this.tree = database.tree();
         this.watches = watches;
-        this.link = request.link.id;
-        this.sessionId = request.link.sessionId;
-        this.identities = request.identities;
+        this.link = work.link();
+        this.sessionId = sessionId;
+        this.identities = identities;
         this.access = access;
     }
 
@@ -124,12 +130,16 @@ final class ReadHandler {
 
     // --- znodes --------------------------------------------------------------------------------------------------
 
+    boolean isReadable(Znode node) {
+        return access.permitsReading(node.acl(), identities);
+    }
+
     /** Returns the error code for reading {@code node}, or 0 if the read is allowed. */
     private int whyNotReadable(@Nullable Znode node) {
         if (node == null) {
             return ErrorCode.NO_NODE;
         }
-        return access.permitsReading(node.acl(), identities) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+        return isReadable(node) ? ErrorCode.OK : ErrorCode.NO_AUTH;
     }
 
     private Outcome exists(Request.Exists request) {

@@ -1,5 +1,6 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;
@@ -10,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The work of one read request: what its first step has done, and what is left for later steps. */
 final class ReadWork {
+    /** The most znodes that the recursive lists of one request visit. */
+    static final int MAX_VISITED_ZNODES = 100_000;
+
     private final DataTree tree;
-    private final OutputMemory memory;
-    private final ConnectionTurns turns;
-    private final ClientConnection link;
+    private final SendWindow window;
+    private final ConnectionOutput output;
+    private final Sequence sequence;
     private final int number;
     private long spentUnits;
 
@@ -22,26 +26,35 @@ final class ReadWork {
 
     private @Nullable SlicedRead rest;
 
-    ReadWork(DataTree tree, SendWindow window, ClientConnection link) {
+    /** Numbers the reads of one connection as they take effect. The number may overflow. */
+    static final class Sequence {
+        private int last;
+    }
+
+    ReadWork(DataTree tree, SendWindow window, ConnectionOutput output, Sequence sequence) {
         this.tree = tree;
-        this.memory = window.memory();
-        this.turns = window.turns();
-        this.link = link;
-        this.number = ++link.startedReads;
+        this.window = window;
+        this.output = output;
+        this.sequence = sequence;
+        this.number = ++sequence.last;
+    }
+
+    LinkId link() {
+        return output.id();
     }
 
     /** Whether the first step can visit this many more znodes. */
     boolean allows(int units) {
-        return spentUnits + units <= turns.budget().units();
+        return spentUnits + units <= window.turns().budget().units();
     }
 
     /** The most heap that the response may take. */
     long maxBytes() {
-        return memory.maxResponseBytes();
+        return window.memory().maxResponseBytes();
     }
 
     SharedBuffers shared() {
-        return memory.shared();
+        return window.memory().shared();
     }
 
     /** Records that the response would exceed a limit, and returns the error code for that. */
@@ -65,8 +78,8 @@ final class ReadWork {
      * read may rely on the same watch. A client ignores an event that it did not ask for, but would wait forever for a lost one.
      */
     void revokeWatch(WatchTable watches, String path, WatchKind kind) {
-        if (link.startedReads == number) {
-            watches.remove(link.id, path, kind);
+        if (sequence.last == number) {
+            watches.remove(link(), path, kind);
         }
     }
 
@@ -95,7 +108,7 @@ final class ReadWork {
             long limitBytes = rest.maxBytes();
             rest.ifTooLarge(() -> rejected.accept(limitBytes));
         }
-        turns.charge(link, spentUnits);
+        window.turns().charge(output, spentUnits);
         if (rest != null && reply.err() != ErrorCode.OK) {
             rest.cancel();
             return null;

@@ -63,15 +63,15 @@ final class RefusalLog {
 
     /** Logs a read that fails because its response would exceed {@code limitBytes}. */
     void tooLarge(Now now, QueuedRequest read, long limitBytes) {
-        String path = read.request instanceof Request.GetChildren list ? " " + list.path() : "";
+        String path = read.request() instanceof Request.GetChildren list ? " " + list.path() : "";
         log(
                 now,
                 Cause.LARGE_RESPONSE,
-                "Rejecting " + OpCode.name(read.opcode) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
-                        + " of " + describe(read.link) + " with BadArguments: it exceeds the limit of " + limitBytes
+                "Rejecting " + OpCode.name(read.opcode()) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
+                        + " of " + describe(read.link()) + " with BadArguments: it exceeds the limit of " + limitBytes
                         + " bytes for one response"
-                        + (KeeperRequest.isExtension(read.request)
-                                ? ", or lists more than " + KeeperReads.MAX_VISITED_ZNODES + " descendants"
+                        + (KeeperRequest.isExtension(read.request())
+                                ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
                                 : "")
                         + "; " + Cause.LARGE_RESPONSE.advice,
                 LINES_PER_LIMIT);
@@ -87,7 +87,7 @@ final class RefusalLog {
     }
 
     private static String describe(ClientConnection link) {
-        return "session 0x" + Long.toHexString(link.sessionId) + " at " + link.address;
+        return "session 0x" + Long.toHexString(link.sessionId()) + " at " + link.address();
     }
 
     private void log(Now now, Cause cause, String text, int maxLines) {

@@ -18,7 +18,7 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayDeque;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Processes a request from frame to reply: decodes it, forwards or queues it, and answers it in order (CLIENT-4, CLIENT-16). */
@@ -37,7 +37,6 @@ final class RequestPipeline {
     private final AuditTrail audit;
     private final ClientAuthenticator identification;
     private final AccessControl access;
-    private final RequestBacklog backlog;
     private final RequestThrottle throttle;
     private final ClientOutput output;
     private final SendWindow window;
@@ -66,7 +65,6 @@ final class RequestPipeline {
         this.audit = audit;
         this.identification = identification;
         this.access = access;
-        this.backlog = backlog;
         this.throttle = backlog.throttle();
         this.output = output;
         this.window = output.window();
@@ -91,36 +89,44 @@ final class RequestPipeline {
      * </ul>
      */
     boolean mustWait(ClientConnection link, Bytes frame) {
-        if (link.pendingAuth != null || link.restoring != null || backlog.hasMuchDue(link, window.memory())) {
+        if (link.isBusy() || link.requests().hasMuchDue(window.memory())) {
             return true;
         }
-        boolean mayWait = link.unresolvedSyncs > 0 || throttle.isSaturated();
-        if (!mayWait || link.phase != ClientConnection.Phase.ESTABLISHED || frame.length() < REQUEST_HEADER_BYTES) {
+        boolean mayWait = link.requests().hasSyncInFlight() || throttle.isSaturated();
+        if (!mayWait || !link.isEstablished() || frame.length() < REQUEST_HEADER_BYTES) {
             return false;
         }
         int opcode = opcodeOf(frame);
         if (!isForwarded(opcode)) {
             return false;
         }
-        return (link.unresolvedSyncs > 0 && opcode != OpCode.SYNC)
-                || (opcode != OpCode.CLOSE_SESSION && throttle.mustWait(link));
+        return (link.requests().hasSyncInFlight() && opcode != OpCode.SYNC)
+                || (opcode != OpCode.CLOSE_SESSION && link.requests().mustWaitForTurn());
     }
 
     /** Estimates the cost of a read that is about to start. Most reads are small, and need no estimate while there is room. */
     private ReadCost startingCost(QueuedRequest request) {
-        return ReadCost.mayBeLarge(request.opcode) || window.isScarce() ? costOf(request) : ReadCost.SMALL;
+        return ReadCostEstimator.mayBeLarge(request.opcode()) || window.isScarce() ? costOf(request) : ReadCost.SMALL;
     }
 
     /** Estimates again what a waiting connection needs, if that is a list of children. */
     ReadCost currentCost(OutputQueue.Waiter waiter) {
-        QueuedRequest next = waiter.link.queue.peek();
-        boolean isListing = waiter.link.unsent.isEmpty() && next != null && next.request instanceof Request.GetChildren;
-        return isListing ? costOf(next) : waiter.cost;
+        ClientConnection link = connections.get(waiter.output().id());
+        if (link == null || link.output().hasUnsent() || !link.requests().hasQueued()) {
+            return waiter.cost();
+        }
+        QueuedRequest next = link.requests().first();
+        return next.request() instanceof Request.GetChildren ? costOf(next) : waiter.cost();
     }
 
     private ReadCost costOf(QueuedRequest request) {
         return request.isRead()
-                ? ReadCost.of(request.request, request.link, database.tree(), window.memory())
+                ? ReadCostEstimator.of(
+                        request.request(),
+                        request.link().sessionId(),
+                        request.link().identities(),
+                        database.tree(),
+                        window.memory())
                 : ReadCost.SMALL;
     }
 
@@ -141,46 +147,48 @@ final class RequestPipeline {
             connections.refuse(now, link, Cause.MALFORMED, "malformed request: " + malformed.getMessage());
             return;
         }
-        if (throttle.isStale(now, receivedNanos, link)) {
+        if (throttle.isStale(now, receivedNanos, link.timeoutMillis())) {
             connections.close(link, "a request waited longer than its session timeout");
             return;
         }
-        link.lastXid = header.xid();
+        link.traffic().startedRequest(header.xid());
         QueuedRequest request = new QueuedRequest(link, header.xid(), header.opcode(), frame.length(), receivedNanos);
         if (identification.take(now, request, header.body())) {
             return;
         }
         if (throttle.isLate(now, receivedNanos, header.opcode())) {
             request.refuse(ErrorCode.THROTTLED_OP, lastApplied());
-        } else if (link.isReadOnly && isChange(link, header.opcode())) {
+        } else if (link.isReadOnly() && isChange(link, header.opcode())) {
             request.refuse(ErrorCode.NOT_READ_ONLY, lastApplied());
-        } else if (!Request.isKnown(header.opcode()) && !keeper.knows(link, header.opcode())) {
+        } else if (!Request.isKnown(header.opcode()) && !keeper.knows(link.keeperDetector(), header.opcode())) {
             request.refuse(ErrorCode.UNIMPLEMENTED, -1);
-            request.closesLink = true;
+            request.closeAfterReply();
         } else {
             decode(request, header.body());
             refuseIfLeaderCannotRead(request);
         }
         QueuedRequest sync = null;
-        if (LinearizableReads.needsSync(now, request)) {
-            if (link.isReadOnly) {
+        if (link.linearizableReads().needsSync(request.opcode())
+                && request.isRead()
+                && !link.requests().canShareSync(now)) {
+            if (link.isReadOnly()) {
                 request.refuse(ErrorCode.NOT_READ_ONLY, lastApplied());
             } else {
-                sync = LinearizableReads.sync(now, link);
-                backlog.queue(sync);
+                sync = QueuedRequest.silentSync(now, link);
+                link.requests().add(sync);
             }
         }
         enqueue(now, request, header.body());
         if (sync != null) {
             // Forward last: a leader may respond within the call, which triggers processing of the next request.
-            forward(sync, LinearizableReads.body());
+            forward(sync, LinearizableReads.SYNC_BODY);
         }
     }
 
     /** Whether a read-only server rejects the operation without decoding it (CLIENT-19). This includes sync, which needs a leader. */
     private boolean isChange(ClientConnection link, int opcode) {
         return switch (opcode) {
-            case OpCode.CHECK -> !keeper.knows(link, opcode);
+            case OpCode.CHECK -> !keeper.knows(link.keeperDetector(), opcode);
             case OpCode.DELETE_CONTAINER -> true;
             default -> opcode != OpCode.CLOSE_SESSION && isForwarded(opcode);
         };
@@ -188,15 +196,16 @@ final class RequestPipeline {
 
     private void decode(QueuedRequest request, Bytes body) {
         try {
-            request.request = keeper.decode(request.opcode, body);
-            keeper.count(request.request);
+            Request decoded = keeper.decode(request.opcode(), body);
+            request.decoded(decoded);
+            keeper.count(decoded);
         } catch (MalformedException malformed) {
             request.refuse(ErrorCode.MARSHALLING_ERROR, lastApplied());
         }
     }
 
     private void refuseIfLeaderCannotRead(QueuedRequest request) {
-        Request asked = request.reply == null && isForwarded(request.opcode) ? request.request : null;
+        Request asked = request.reply() == null && isForwarded(request.opcode()) ? request.request() : null;
         if (asked == null) {
             return;
         }
@@ -207,26 +216,28 @@ final class RequestPipeline {
     }
 
     private void enqueue(Now now, QueuedRequest request, Bytes body) {
-        ClientConnection link = request.link;
-        boolean endsLocally = request.opcode == OpCode.CLOSE_SESSION && sessions.isLocal(link.sessionId);
+        ClientConnection link = request.link();
+        boolean endsLocally = request.opcode() == OpCode.CLOSE_SESSION && sessions.isLocal(link.sessionId());
         if (endsLocally) {
-            sessions.forget(link.sessionId);
-            sessions.closed(link.sessionId, "closed by its client");
-            request.closesLink = true;
+            sessions.forget(link.sessionId());
+            sessions.closed(link.sessionId(), "closed by its client");
+            request.closeAfterReply();
         }
-        request.isForwarded = request.reply == null && !endsLocally && isForwarded(request.opcode);
-        boolean isNext = !request.isForwarded && link.queue.isEmpty();
-        request.cost = isNext ? startingCost(request) : costOf(request);
-        if (isNext && (!request.isRead() || window.admits(link, request.cost))) {
+        if (request.reply() == null && !endsLocally && isForwarded(request.opcode())) {
+            request.routeToLeader();
+        }
+        boolean isNext = !request.isForwarded() && !link.requests().hasQueued();
+        request.estimated(isNext ? startingCost(request) : costOf(request));
+        if (isNext && (!request.isRead() || window.admits(link.output(), request.cost()))) {
             answer(now, request);
             return;
         }
-        backlog.queue(request);
-        if (request.closesLink) {
+        link.requests().add(request);
+        if (request.closesLink()) {
             // Requests after an unknown operation must not run while its error reply is still queued.
-            link.phase = ClientConnection.Phase.CLOSING;
+            link.beginClosing();
         }
-        if (request.isForwarded) {
+        if (request.isForwarded()) {
             forward(request, body);
         }
     }
@@ -243,28 +254,27 @@ final class RequestPipeline {
 
     /** Forwards a request. All state is updated before the upstream is called, because a leader may respond within the call. */
     private void forward(QueuedRequest request, Bytes body) {
-        ClientConnection link = request.link;
-        throttle.forwarded(link);
+        ClientConnection link = request.link();
+        link.requests().forwarded(request);
         if (request.isSync()) {
             syncs.add(request);
-            link.unresolvedSyncs++;
-            request.forwarded = body;
-            serving.upstream().sync(link.sessionId, request.xid, body);
+            request.sent(body);
+            serving.upstream().sync(link.sessionId(), request.xid(), body);
             return;
         }
-        if (sessions.isLocal(link.sessionId) && createsEphemeral(request.request)) {
-            request.isBehindUpgrade = true;
+        if (sessions.isLocal(link.sessionId()) && createsEphemeral(request.request())) {
             makeGlobal(request);
         }
         Bytes record = body;
-        if (request.opcode == OpCode.CLOSE_SESSION) {
-            link.phase = ClientConnection.Phase.CLOSING;
+        if (request.opcode() == OpCode.CLOSE_SESSION) {
+            link.beginClosing();
             record = Bytes.EMPTY;
         }
-        request.forwarded = record;
+        request.sent(record);
         audit.forwarded(request);
         serving.upstream()
-                .submit(new WriteRequest(link.sessionId, request.xid, request.opcode, record, request.identities));
+                .submit(new WriteRequest(
+                        link.sessionId(), request.xid(), request.opcode(), record, request.identities()));
     }
 
     /**
@@ -272,9 +282,9 @@ final class RequestPipeline {
      * client has since closed its local session.
      */
     boolean canResend(ClientConnection link) {
-        return link.queue.stream()
-                .noneMatch(request -> (request.isUnresolved() && request.isBehindUpgrade)
-                        || (request.opcode == OpCode.CLOSE_SESSION && !request.isForwarded));
+        return link.requests().stream()
+                .noneMatch(request -> (request.isUnresolved() && request.isBehindUpgrade())
+                        || (request.opcode() == OpCode.CLOSE_SESSION && !request.isForwarded()));
     }
 
     /**
@@ -282,20 +292,20 @@ final class RequestPipeline {
      * after sending, because it would first have to miss two ping responses.
      */
     boolean mayBeAbandoned(Now now, ClientConnection link) {
-        return now.millisSince(link.queue.element().receivedNanos) >= link.timeoutMillis / 3;
+        return now.millisSince(link.requests().first().receivedNanos()) >= link.timeoutMillis() / 3;
     }
 
     /** Forwards again, in order, the requests that the previous leader did not propose. */
     void resend(ClientConnection link) {
-        for (QueuedRequest request : List.copyOf(link.queue)) {
-            Bytes body = request.forwarded;
+        for (QueuedRequest request : link.requests().stream().toList()) {
+            Bytes body = request.forwardedBody();
             if (request.isUnresolved() && body != null && request.isSync()) {
                 syncs.add(request);
-                serving.upstream().sync(link.sessionId, request.xid, body);
+                serving.upstream().sync(link.sessionId(), request.xid(), body);
             } else if (request.isUnresolved() && body != null) {
                 serving.upstream()
                         .submit(new WriteRequest(
-                                link.sessionId, request.xid, request.opcode, body, request.identities));
+                                link.sessionId(), request.xid(), request.opcode(), body, request.identities()));
             }
         }
     }
@@ -306,76 +316,69 @@ final class RequestPipeline {
      * whether the session exists.
      */
     private void makeGlobal(QueuedRequest request) {
-        ClientConnection link = request.link;
-        if (!sessions.rules().mayUpgrade()) {
-            request.isRefusedLocally = true;
+        ClientConnection link = request.link();
+        boolean isAllowed = sessions.rules().mayUpgrade();
+        request.needsUpgrade(isAllowed);
+        if (!isAllowed) {
             return;
         }
-        sessions.becameGlobal(link.sessionId, link.timeoutMillis);
-        Bytes body = new Request.CreateSession(link.timeoutMillis).encode();
-        serving.upstream().submit(new WriteRequest(link.sessionId, 0, OpCode.CREATE_SESSION, body, request.identities));
+        sessions.becameGlobal(link.sessionId(), link.timeoutMillis());
+        Bytes body = new Request.CreateSession(link.timeoutMillis()).encode();
+        serving.upstream()
+                .submit(new WriteRequest(link.sessionId(), 0, OpCode.CREATE_SESSION, body, request.identities()));
     }
 
     // --- replying ------------------------------------------------------------------------------------------------
 
     /** Sends the reply to the request at the head of the queue. */
     private void answer(Now now, QueuedRequest request) {
-        if (request.isSilent) {
+        if (request.isSilent()) {
             return;
         }
         SlicedRead rest = null;
-        Reply reply = request.reply;
-        if (reply == null && request.opcode == OpCode.CLOSE_SESSION) {
-            reply = new Reply(request.xid, lastApplied(), ErrorCode.OK, null);
-        } else if (reply == null && request.request instanceof Request.SetWatches set) {
-            request.link.restoring =
-                    new ClientConnection.Restoring(request, new WatchRestore(watches, request.link.id, set));
-            restoreWatches(now, request.link, request.link.restoring);
+        Reply reply = request.reply();
+        if (reply == null && request.opcode() == OpCode.CLOSE_SESSION) {
+            reply = new Reply(request.xid(), lastApplied(), ErrorCode.OK, null);
+        } else if (reply == null && request.request() instanceof Request.SetWatches set) {
+            request.link()
+                    .pendingSetWatches()
+                    .start(request, new WatchRestore(watches, request.link().id(), set));
+            request.link().pendingSetWatches().advance(now, database.tree(), output);
             return;
         } else if (reply == null) {
-            ReadWork work = new ReadWork(database.tree(), window, request.link);
-            int xid = request.opcode == OpCode.PING ? Reply.XID_PING : request.xid;
-            reply = keeper.isEnabled() && KeeperReads.handles(request)
-                    ? new KeeperReads(keeper, database, watches, request, access, work).answer()
-                    : new ReadHandler(database, watches, request, access, work).to(xid, request.request);
+            ReadWork work = new ReadWork(
+                    database.tree(),
+                    window,
+                    request.link().output(),
+                    request.link().readSequence());
+            reply = read(request, work);
             rest = work.end(reply, limitBytes -> connections.refusals().tooLarge(now, request, limitBytes));
-        } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded)) {
+        } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded())) {
             // The reply may predate an earlier write. Update its zxid, because a client must never see zxids decrease.
             reply = new Reply(reply.xid(), lastApplied(), reply.err(), reply.body());
         }
         output.answer(now, request, reply, rest);
-        if (request.closesLink) {
-            boolean isClosed = request.opcode == OpCode.CLOSE_SESSION;
-            connections.close(request.link, isClosed ? "session closed" : "unknown operation " + request.opcode);
+        if (request.closesLink()) {
+            boolean isClosed = request.opcode() == OpCode.CLOSE_SESSION;
+            connections.close(request.link(), isClosed ? "session closed" : "unknown operation " + request.opcode());
         }
     }
 
-    /**
-     * Continues a setWatches while the connection has budget, and answers it when it is done.
-     *
-     * <p>Deviation: the reply does not advance the client's zxid. The Java client restores its watches in several requests. If it loses the
-     * connection between them, it must ask again from the same zxid, or the remaining watches miss their events.
-     */
-    private void restoreWatches(Now now, ClientConnection link, ClientConnection.Restoring restoring) {
-        ConnectionTurns turns = window.turns();
-        WatchRestore rest = restoring.watches();
-        int slice = Math.max(1, turns.budget().units() / WorkBudget.UNITS_PER_NEW_WATCH);
-        while (!rest.isDone()) {
-            if (link.isOutputBlocked() || !turns.mayContinue(link)) {
-                return;
-            }
-            turns.charge(link, (long) rest.advance(database.tree(), slice) * WorkBudget.UNITS_PER_NEW_WATCH);
+    private Reply read(QueuedRequest request, ReadWork work) {
+        ClientConnection link = request.link();
+        Request read = Objects.requireNonNull(request.request());
+        ReadHandler standard = new ReadHandler(database, watches, access, link.sessionId(), request.identities(), work);
+        if (keeper.isEnabled() && KeeperReads.handles(read, link.keeperDetector())) {
+            return new KeeperReads(keeper, database, watches, link.keeperDetector(), request.xid(), standard, work)
+                    .answer(read);
         }
-        link.restoring = null;
-        long zxid = Math.max(link.answeredZxid, Math.min(rest.sinceZxid(), lastApplied()));
-        output.answer(now, restoring.request(), new Reply(restoring.request().xid, zxid, ErrorCode.OK, null));
+        return standard.to(request.opcode() == OpCode.PING ? Reply.XID_PING : request.xid(), read);
     }
 
     /** Sets the reply of a forwarded request, and answers the requests that are now due on its connection. */
     void resolve(Now now, QueuedRequest resolved, Reply reply) {
-        resolved.reply = reply;
-        ClientConnection link = resolved.link;
-        throttle.resolved(link);
+        ClientConnection link = resolved.link();
+        link.requests().resolve(resolved, reply);
         answerDue(now, link);
     }
 
@@ -384,29 +387,24 @@ final class RequestPipeline {
      * so that their own responses use no memory in the meantime.
      */
     void answerDue(Now now, ClientConnection link) {
-        if (link.restoring != null && link.isOpen()) {
-            restoreWatches(now, link, link.restoring);
+        if (link.pendingSetWatches().isInProgress() && link.isOpen()) {
+            link.pendingSetWatches().advance(now, database.tree(), output);
         }
         while (link.isOpen()
-                && !link.isEvicted
-                && !link.queue.isEmpty()
-                && !link.queue.peek().isUnresolved()) {
-            if (hasOnlyReads(link) && (!link.unsent.isEmpty() || link.waiter != null)) {
+                && !link.output().isEvicted()
+                && link.requests().hasQueued()
+                && !link.requests().first().isUnresolved()) {
+            if (link.requests().hasOnlyReads() && link.output().isBlocked()) {
                 return;
             }
-            ReadCost cost = startingCost(link.queue.element());
-            if (hasOnlyReads(link) && !window.admits(link, cost)) {
+            ReadCost cost = startingCost(link.requests().first());
+            if (link.requests().hasOnlyReads() && !window.admits(link.output(), cost)) {
                 return;
             }
-            QueuedRequest request = backlog.dequeue(link);
-            request.cost = cost;
+            QueuedRequest request = link.requests().removeFirst();
+            request.estimated(cost);
             answer(now, request);
         }
-    }
-
-    /** Whether only reads are queued. Reads ahead of a write cannot be postponed, because they must not see that write. */
-    private static boolean hasOnlyReads(ClientConnection link) {
-        return link.queuedReads == link.queue.size();
     }
 
     /** Completes the oldest pending sync. Returns its connection, or null if no sync is pending. */
@@ -416,10 +414,9 @@ final class RequestPipeline {
         if (sync == null) {
             return null;
         }
-        String path = ((Request.Sync) sync.request).path();
-        sync.link.unresolvedSyncs--;
-        resolve(now, sync, new Reply(sync.xid, lastApplied(), ErrorCode.OK, new Response.SyncPath(path)));
-        return sync.link;
+        String path = ((Request.Sync) sync.request()).path();
+        resolve(now, sync, new Reply(sync.xid(), lastApplied(), ErrorCode.OK, new Response.SyncPath(path)));
+        return sync.link();
     }
 
     /**
@@ -428,15 +425,14 @@ final class RequestPipeline {
      * @return false if {@code link} is not waiting for this transaction, which may come from another connection or server
      */
     boolean written(Now now, ClientConnection link, Txn txn, TxnResult result) {
-        QueuedRequest write = link.oldestUnresolvedWrite();
-        if (write == null || write.xid != txn.header().cxid()) {
+        QueuedRequest write = link.requests().oldestUnresolvedWrite();
+        if (write == null || write.xid() != txn.header().cxid()) {
             return false;
         }
         if (result.err() == ErrorCode.SESSION_MOVED) {
             // No reply is sent. Marking the write as resolved keeps it from being recorded as an orphan.
-            write.refuse(ErrorCode.SESSION_MOVED, 0);
-            throttle.resolved(link);
-            connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " moved to another server");
+            link.requests().resolve(write, Reply.failed(write.xid(), 0, ErrorCode.SESSION_MOVED));
+            connections.close(link, "session 0x" + Long.toHexString(link.sessionId()) + " moved to another server");
             return true;
         }
         resolve(now, write, WriteReplies.of(write, txn, result));

@@ -1,5 +1,6 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.wire.client.OpCode;
 import java.util.ArrayDeque;
@@ -13,7 +14,7 @@ final class RequestThrottle {
     private final ThrottleRules rules;
 
     /** Connections whose next request is a throttled write, in the order in which they will be served. */
-    private final ArrayDeque<ClientConnection> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
 
     private int inFlight;
     private long largeBytes;
@@ -22,6 +23,24 @@ final class RequestThrottle {
     private long refused;
     private long stale;
     private long largeRefused;
+
+    /** The place of one connection in the round-robin. */
+    static final class Turn {
+        private final LinkId link;
+        private boolean isWaiting;
+
+        /** Whether the connection may forward one write ahead of other throttled connections. */
+        private boolean isGranted;
+
+        Turn(LinkId link) {
+            this.link = link;
+        }
+
+        /** Whether the connection's next request is a throttled write. */
+        boolean isWaiting() {
+            return isWaiting;
+        }
+    }
 
     RequestThrottle(ThrottleRules rules) {
         this.rules = rules;
@@ -39,15 +58,15 @@ final class RequestThrottle {
     }
 
     /** Whether the connection's next write must wait. If so, the connection is queued for a turn, which allows one write. */
-    boolean mustWait(ClientConnection link) {
-        boolean hasTurn = link.hasTurn;
-        link.hasTurn = false;
+    boolean mustWait(Turn turn) {
+        boolean hasTurn = turn.isGranted;
+        turn.isGranted = false;
         if (!isFull() && (hasTurn || waiting.isEmpty())) {
             return false;
         }
-        if (!link.isWaitingForTurn) {
-            link.isWaitingForTurn = true;
-            waiting.add(link);
+        if (!turn.isWaiting) {
+            turn.isWaiting = true;
+            waiting.add(turn);
             waits++;
         }
         return true;
@@ -55,27 +74,24 @@ final class RequestThrottle {
 
     /** Returns the next connection that may forward a write, or null if none is waiting or the limit is still reached. */
     @Nullable
-    ClientConnection next() {
-        ClientConnection link = isFull() ? null : waiting.poll();
-        if (link != null) {
-            link.isWaitingForTurn = false;
-            link.hasTurn = true;
+    LinkId next() {
+        Turn turn = isFull() ? null : waiting.poll();
+        if (turn == null) {
+            return null;
         }
-        return link;
+        turn.isWaiting = false;
+        turn.isGranted = true;
+        return turn.link;
     }
 
     /** Counts a forwarded request. */
-    void forwarded(ClientConnection link) {
-        link.unresolved++;
+    void forwarded() {
         inFlight++;
     }
 
-    /** Counts a completed request. The requests of a closed connection were already subtracted by {@link #drop}. */
-    void resolved(ClientConnection link) {
-        link.unresolved--;
-        if (link.isOpen()) {
-            inFlight--;
-        }
+    /** Counts a completed request of an open connection. Those of a closed connection were subtracted by {@link #drop}. */
+    void resolved() {
+        inFlight--;
     }
 
     // --- request timeouts ----------------------------------------------------------------------------------------
@@ -91,8 +107,8 @@ final class RequestThrottle {
     }
 
     /** Whether the request has waited longer than its session timeout and must be dropped. */
-    boolean isStale(Now now, long receivedNanos, ClientConnection link) {
-        boolean isStale = rules.closesStale() && now.millisSince(receivedNanos) > link.timeoutMillis;
+    boolean isStale(Now now, long receivedNanos, int timeoutMillis) {
+        boolean isStale = rules.closesStale() && now.millisSince(receivedNanos) > timeoutMillis;
         stale += isStale ? 1 : 0;
         return isStale;
     }
@@ -127,16 +143,14 @@ final class RequestThrottle {
         pauses++;
     }
 
-    /** Subtracts all requests of a closed connection. */
-    void drop(ClientConnection link) {
-        inFlight -= link.unresolved;
-        if (link.isWaitingForTurn) {
-            link.isWaitingForTurn = false;
-            waiting.remove(link);
-            stale += link.inbox.size();
+    /** Removes a closed connection that had this many requests in flight and frames held. */
+    void drop(Turn turn, int unresolved, int heldFrames) {
+        inFlight -= unresolved;
+        if (turn.isWaiting) {
+            turn.isWaiting = false;
+            waiting.remove(turn);
+            stale += heldFrames;
         }
-        link.inbox.forEach(held -> released(held.frame().length()));
-        link.queue.forEach(request -> released(request.sizeBytes));
     }
 
     ThrottleFigures metrics() {

@@ -5,9 +5,7 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.WatchEvent;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Output that is built already never waits for other connections, because sending it is what frees its memory.
  *
  * <p>The same queue keeps the order when work is deferred. A reply waits in it while its connection has no {@link WorkBudget} left, or
- * while a {@link SlicedRead} fills it. Later events and replies then wait behind it.
+ * while a {@link ReplyFiller} fills it. Later events and replies then wait behind it.
  */
 final class SendWindow {
     /** A writability notification is requested from the host after at most this many bytes. */
@@ -41,11 +39,11 @@ final class SendWindow {
     private final ArrayDeque<Filling> slicedReads = new ArrayDeque<>();
 
     /** The connection that has just left the queue, and does not line up again if its output fits. */
-    private @Nullable ClientConnection woken;
+    private @Nullable ConnectionOutput woken;
 
     private Runnable overflowListener = () -> {};
 
-    private record Filling(ClientConnection link, UnsentReply unsent, SlicedRead read) {}
+    private record Filling(ConnectionOutput output, UnsentReply unsent, ReplyFiller read) {}
 
     SendWindow(ClientQueueLimits bounds, OutputMemory memory, EffectSink out) {
         this.bounds = bounds;
@@ -79,19 +77,19 @@ final class SendWindow {
         OutputQueue.Waiter first = waiting.first();
         return memory.responseBytes() >= Math.min(bounds.unreadBytesInAll(), limitBytes / 4)
                 || memory.usedBytes() >= limitBytes / 2
-                || (first != null && memory.missingBytes(first.cost.heapBytes()) > 0);
+                || (first != null && memory.missingBytes(first.cost().heapBytes()) > 0);
     }
 
     /** Whether output of this cost may be built now. If not, {@link #taken} or {@link #nextWaiting} triggers the retry. */
-    boolean admits(ClientConnection link, ReadCost cost) {
+    boolean admits(ConnectionOutput output, ReadCost cost) {
         if (cost.heapBytes() <= markBytes() && !needsView(cost)) {
             return true;
-        } else if (link.waiter != null || !isWindowOpen(link)) {
+        } else if (output.isWaitingForOthers() || !isWindowOpen(output)) {
             return false;
         }
-        boolean isWoken = link == woken;
+        boolean isWoken = output == woken;
         woken = isWoken ? null : woken;
-        return (isWoken && fits(cost)) || waiting.admit(link, cost, fits(cost));
+        return (isWoken && fits(cost)) || waiting.admit(output, cost, fits(cost));
     }
 
     private boolean fits(ReadCost cost) {
@@ -111,13 +109,13 @@ final class SendWindow {
      * @param currentCost gives the cost of a waiter, which falls when another read has built the same list
      */
     @Nullable
-    ClientConnection nextWaiting(Function<OutputQueue.Waiter, ReadCost> currentCost) {
+    ConnectionOutput nextWaiting(Function<OutputQueue.Waiter, ReadCost> currentCost) {
         OutputQueue.Waiter first = waiting.first();
         woken = null;
-        if (first != null && (fits(first.cost) || fits(currentCost.apply(first)))) {
-            woken = first.link;
-            waiting.remove(first.link);
-            waiting.served(first.cost);
+        if (first != null && (fits(first.cost()) || fits(currentCost.apply(first)))) {
+            woken = first.output();
+            waiting.remove(first.output());
+            waiting.served(first.cost());
         }
         return woken;
     }
@@ -125,20 +123,20 @@ final class SendWindow {
     // --- queuing -------------------------------------------------------------------------------------------------
 
     /** Sends the reply or event after all earlier ones, or queues it if the window is full. */
-    void send(ClientConnection link, Reply reply) {
+    void send(ConnectionOutput output, Reply reply) {
         // The xid does not tell, because a client can give a request the xid of events.
         if (!(reply.body() instanceof WatchEvent)) {
-            UnsentReply last = new UnsentReply(reply);
-            count(link, last, 0);
-            if (link.unsent.isEmpty() && maySend(link)) {
-                emit(link, last);
+            UnsentReply last = new UnsentReply(reply, true);
+            last.count(memory, output, 0);
+            if (!output.hasUnsent() && maySend(output)) {
+                emit(output, last);
             } else {
-                link.postpone(last);
+                output.queue(last);
             }
-        } else if (link.unsent.isEmpty() && maySendEvent(link, reply)) {
-            emitEvent(link, reply);
+        } else if (!output.hasUnsent() && maySendEvent(output, reply)) {
+            emitEvent(output, reply);
         } else {
-            memory.events().add(link, reply);
+            output.queueEvent(memory.events(), reply);
         }
         checkOverflow();
     }
@@ -147,18 +145,17 @@ final class SendWindow {
      * Sends the reply when {@code read} has filled it, and reserves its {@code cost} until then. The first slice is done at once, which
      * completes a small read.
      */
-    void send(ClientConnection link, Reply started, SlicedRead read, ReadCost cost) {
-        UnsentReply last = new UnsentReply(started);
-        last.read = read;
-        count(link, last, Math.min(cost.heapBytes(), memory.maxResponseBytes()));
-        link.postpone(last);
-        Filling filling = new Filling(link, last, read);
+    void send(ConnectionOutput output, Reply started, ReplyFiller read, ReadCost cost) {
+        UnsentReply last = new UnsentReply(started, false);
+        last.count(memory, output, Math.min(cost.heapBytes(), memory.maxResponseBytes()));
+        output.queue(last);
+        Filling filling = new Filling(output, last, read);
         turns.charge(
-                link,
+                output,
                 read.advance(
                         slicedReads.size() < MAX_SLICED_READS ? bounds.work().units() : Long.MAX_VALUE));
         if (advance(filling, 0)) {
-            sendWaiting(link);
+            sendWaiting(output);
         } else {
             slicedReads.add(filling);
         }
@@ -171,20 +168,6 @@ final class SendWindow {
         }
     }
 
-    /** Counts a new or changed response. */
-    private void count(ClientConnection link, UnsentReply unsent, long reservedBytes) {
-        List<SharedBuffers.Pin> before = unsent.pins;
-        unsent.pins = memory.shared().pin(unsent.reply.body());
-        memory.shared().unpin(before);
-        unsent.sizeBytes = ReplySize.of(unsent.reply);
-        charge(link, unsent, Math.max(reservedBytes, ReplySize.heapBytes(unsent.reply.body())));
-    }
-
-    private void charge(ClientConnection link, UnsentReply unsent, long heapBytes) {
-        memory.charge(link, heapBytes - unsent.heapBytes);
-        unsent.heapBytes = heapBytes;
-    }
-
     // --- sliced reads --------------------------------------------------------------------------------------------
 
     boolean hasSlicedReads() {
@@ -193,9 +176,9 @@ final class SendWindow {
 
     /** Does one slice of the oldest sliced read. Returns its connection if that completed the reply, and otherwise null. */
     @Nullable
-    ClientConnection advanceRead() {
+    ConnectionOutput advanceRead() {
         Filling oldest = slicedReads.peek();
-        return oldest != null && advance(oldest, bounds.work().units()) ? slicedReads.remove().link : null;
+        return oldest != null && advance(oldest, bounds.work().units()) ? slicedReads.remove().output : null;
     }
 
     /** Completes sliced reads at once while writes make their views retain too much old state. */
@@ -207,21 +190,20 @@ final class SendWindow {
                         > memory.limitBytes() / 8) {
             Filling oldest = slicedReads.remove();
             advance(oldest, Long.MAX_VALUE);
-            turns.schedule(oldest.link);
+            turns.schedule(oldest.output);
         }
     }
 
     private boolean advance(Filling filling, long units) {
-        SlicedRead read = filling.read;
+        ReplyFiller read = filling.read;
         UnsentReply unsent = filling.unsent;
         read.advance(units);
         if (!read.isDone()) {
-            charge(filling.link, unsent, Math.max(unsent.heapBytes, read.sizeBytes()));
+            unsent.charge(memory, filling.output, Math.max(unsent.heapBytes(), read.sizeBytes()));
             return false;
         }
-        unsent.reply = read.finish(unsent.reply);
-        unsent.read = null;
-        count(filling.link, unsent, 0);
+        unsent.complete(read);
+        unsent.count(memory, filling.output, 0);
         read.offerListings(memory.shared());
         return true;
     }
@@ -229,22 +211,20 @@ final class SendWindow {
     // --- sending -------------------------------------------------------------------------------------------------
 
     /** Handles the notification that the client has read the awaited bytes. */
-    void taken(ClientConnection link) {
-        link.isSlowReader &= link.awaitedSince != null;
-        forgetAwaited(link);
-        awaitIfDue(link);
-        sendWaiting(link);
+    void taken(ConnectionOutput output) {
+        memory.charge(output, -output.unread().taken(memory.shared()));
+        awaitIfDue(output);
+        sendWaiting(output);
     }
 
     /** Sends the connection's queued output while the window has room. */
-    void sendWaiting(ClientConnection link) {
+    void sendWaiting(ConnectionOutput output) {
         while (true) {
-            Unsent next = link.unsent.peek();
-            if (next instanceof EventLog.Run run && maySendEvent(link, run.first())) {
-                emitEvent(link, memory.events().remove(link, run));
-            } else if (next instanceof UnsentReply reply && reply.read == null && maySend(link)) {
-                link.unsent.remove();
-                emit(link, reply);
+            Unsent next = output.first();
+            if (next instanceof EventLog.Run run && maySendEvent(output, run.first())) {
+                emitEvent(output, output.removeEvent(memory.events()));
+            } else if (next instanceof UnsentReply reply && reply.isComplete() && maySend(output)) {
+                emit(output, output.removeReply());
             } else {
                 return;
             }
@@ -255,100 +235,81 @@ final class SendWindow {
      * Sends the queued output regardless of the window, before the connection is closed. It stops at a long run of events, whose encoding
      * for many connections would not fit. No later reply may be sent then, because its zxid would hide those events from setWatches.
      */
-    void flush(ClientConnection link) {
-        slicedReads.removeIf(filling -> filling.link == link && advance(filling, Long.MAX_VALUE));
+    void flush(ConnectionOutput output) {
+        slicedReads.removeIf(filling -> filling.output == output && advance(filling, Long.MAX_VALUE));
         long leftBytes = memory.allowanceBytes();
-        while (!link.unsent.isEmpty()) {
-            leftBytes -= link.unsent.peek() instanceof EventLog.Run run ? ReplySize.of(run.first()) : 0;
+        while (output.hasUnsent()) {
+            leftBytes -= output.first() instanceof EventLog.Run run ? ReplySize.of(run.first()) : 0;
             if (leftBytes < 0) {
                 return;
             }
-            out.emit(new Effect.SendReply(link.id, release(link)));
+            out.emit(new Effect.SendReply(output.id(), release(output)));
         }
     }
 
     /** Discards the output of a connection that is being closed. */
-    void drop(ClientConnection link) {
+    void drop(ConnectionOutput output) {
         for (Iterator<Filling> all = slicedReads.iterator(); all.hasNext(); ) {
             Filling filling = all.next();
-            if (filling.link == link) {
+            if (filling.output == output) {
                 filling.read.cancel();
                 all.remove();
             }
         }
-        turns.drop(link);
-        waiting.remove(link);
-        forgetAwaited(link);
-        memory.shared().unpin(link.sentPins);
-        link.sentPins = List.of();
-        while (!link.unsent.isEmpty()) {
-            release(link);
+        turns.drop(output);
+        waiting.remove(output);
+        memory.charge(output, -output.unread().discard(memory.shared()));
+        while (output.hasUnsent()) {
+            release(output);
         }
     }
 
     /** Removes and returns the first queued reply or event, and stops counting it. */
-    private Reply release(ClientConnection link) {
-        if (link.unsent.peek() instanceof EventLog.Run run) {
-            return memory.events().remove(link, run);
+    private Reply release(ConnectionOutput output) {
+        if (output.first() instanceof EventLog.Run) {
+            return output.removeEvent(memory.events());
         }
-        UnsentReply first = (UnsentReply) link.unsent.remove();
-        charge(link, first, 0);
-        memory.shared().unpin(first.pins);
-        return first.reply;
+        UnsentReply first = output.removeReply();
+        first.charge(memory, output, 0);
+        memory.shared().unpin(first.pins());
+        return first.reply();
     }
 
     /**
      * Sends a ping response ahead of queued replies, so that a blocked client knows that the server is alive. The response must carry no
      * zxid, because a reconnecting client requests the events after the last zxid that it received.
      */
-    void overtake(ClientConnection link, Reply pong) {
-        emit(link, pong, ReplySize.FIXED_BYTES, ReplySize.FIXED_BYTES);
+    void overtake(ConnectionOutput output, Reply pong) {
+        emit(output, pong, ReplySize.FIXED_BYTES, ReplySize.FIXED_BYTES);
     }
 
-    private void emitEvent(ClientConnection link, Reply event) {
+    private void emitEvent(ConnectionOutput output, Reply event) {
         long bytes = ReplySize.of(event);
-        emit(link, event, bytes, bytes);
+        emit(output, event, bytes, bytes);
     }
 
-    private void emit(ClientConnection link, UnsentReply next) {
-        memory.charge(link, -next.heapBytes);
-        if (!next.pins.isEmpty()) {
-            link.sentPins = link.sentPins.isEmpty() ? new ArrayList<>() : link.sentPins;
-            link.sentPins.addAll(next.pins);
-        }
+    private void emit(ConnectionOutput output, UnsentReply next) {
+        memory.charge(output, -next.heapBytes());
+        output.unread().keep(next.pins());
         // The host keeps only the encoding.
-        emit(link, next.reply, next.sizeBytes, Math.min(next.heapBytes, next.sizeBytes));
+        emit(output, next.reply(), next.sizeBytes(), Math.min(next.heapBytes(), next.sizeBytes()));
     }
 
-    private void emit(ClientConnection link, Reply reply, long sizeBytes, long heapBytes) {
-        out.emit(new Effect.SendReply(link.id, reply));
-        link.sentBytes += sizeBytes;
-        link.sentHeapBytes += heapBytes;
-        turns.charge(link, sizeBytes / WorkBudget.BYTES_PER_UNIT);
-        if (link.awaitedBytes > 0) {
-            memory.charge(link, heapBytes);
+    private void emit(ConnectionOutput output, Reply reply, long sizeBytes, long heapBytes) {
+        out.emit(new Effect.SendReply(output.id(), reply));
+        output.unread().add(sizeBytes, heapBytes);
+        turns.charge(output, sizeBytes / WorkBudget.BYTES_PER_UNIT);
+        if (output.unread().isAwaited()) {
+            memory.charge(output, heapBytes);
         } else {
-            awaitIfDue(link);
+            awaitIfDue(output);
         }
     }
 
-    private void awaitIfDue(ClientConnection link) {
-        if (link.sentBytes >= markBytes() || !link.sentPins.isEmpty()) {
-            link.awaitSent();
-            memory.charge(link, link.awaitedHeapBytes);
-            out.emit(new Effect.AwaitWritable(link.id));
-        }
-    }
-
-    /** Stops counting the awaited output. Output below the mark counts only while a notification is pending. */
-    private void forgetAwaited(ClientConnection link) {
-        if (link.awaitedBytes > 0) {
-            memory.charge(link, -link.awaitedHeapBytes - link.sentHeapBytes);
-            memory.shared().unpin(link.awaitedPins);
-            link.awaitedPins = List.of();
-            link.awaitedBytes = 0;
-            link.awaitedSince = null;
-            link.stalledAt = null;
+    private void awaitIfDue(ConnectionOutput output) {
+        if (output.unread().needsNotification(markBytes())) {
+            memory.charge(output, output.unread().await());
+            out.emit(new Effect.AwaitWritable(output.id()));
         }
     }
 
@@ -356,17 +317,16 @@ final class SendWindow {
         return Math.min(Math.min(MARK_BYTES, bounds.unreadBytes()), memory.allowanceBytes());
     }
 
-    private boolean isWindowOpen(ClientConnection link) {
-        return link.awaitedBytes == 0
-                || (link.awaitedBytes + link.sentBytes < bounds.unreadBytes() && !link.isSlowReader && !isScarce());
+    private boolean isWindowOpen(ConnectionOutput output) {
+        return !output.unread().isAwaited() || (output.unread().hasRoom(bounds.unreadBytes()) && !isScarce());
     }
 
-    /** Whether built output can be sent now. If not, {@link #taken} or {@link DeferredWork} triggers the retry. */
-    private boolean maySend(ClientConnection link) {
-        return isWindowOpen(link) && turns.mayContinue(link);
+    /** Whether built output can be sent now. If not, {@link #taken} or the connection's next turn triggers the retry. */
+    private boolean maySend(ConnectionOutput output) {
+        return isWindowOpen(output) && turns.mayContinue(output);
     }
 
-    private boolean maySendEvent(ClientConnection link, Reply event) {
-        return maySend(link) && admits(link, new ReadCost(ReplySize.of(event), 0, 0));
+    private boolean maySendEvent(ConnectionOutput output, Reply event) {
+        return maySend(output) && admits(output, new ReadCost(ReplySize.of(event), 0, 0));
     }
 }

@@ -39,7 +39,7 @@ final class ServingState {
 
     /** Whether frames on this connection are processed now. */
     boolean serves(Now now, ClientConnection link) {
-        boolean mayBeReadOnly = link.isReadOnly || link.phase == ClientConnection.Phase.CONNECTING;
+        boolean mayBeReadOnly = link.isReadOnly() || link.isConnecting();
         return (upstream != null && !isLeaseOver(now)) || (isReadOnly && mayBeReadOnly);
     }
 

@@ -93,6 +93,11 @@ final class SharedBuffers {
         pin.heapBytes = bytes;
     }
 
+    /** One response's part of the cost of its buffers. */
+    static long shareBytes(List<Pin> pins) {
+        return pins.stream().mapToLong(Pin::shareBytes).sum();
+    }
+
     void unpin(List<Pin> released) {
         for (Pin pin : released) {
             if (--pin.references == 0) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The rest of a read that visits too many znodes for one step. The read takes effect in the step that starts it: that step checks
  * permissions, sets watches and chooses the reply's zxid. Later steps visit the znodes as they were at that zxid, and fill the response.
  */
-final class SlicedRead {
+final class SlicedRead implements ReplyFiller {
     private final DataTree tree;
     private final Queue<Part> parts = new ArrayDeque<>();
     private @Nullable TreeView view;
@@ -66,13 +66,13 @@ final class SlicedRead {
         listings.put(key, names);
     }
 
-    /** Offers those lists, after the complete reply has been pinned. */
-    void offerListings(SharedBuffers shared) {
+    @Override
+    public void offerListings(SharedBuffers shared) {
         listings.forEach(shared::offer);
     }
 
-    /** The heap use of the old state that only the view of this read needs. */
-    long retainedBytes() {
+    @Override
+    public long retainedBytes() {
         return view == null ? 0 : view.retainedBytes();
     }
 
@@ -100,8 +100,8 @@ final class SlicedRead {
         undo.add(action);
     }
 
-    /** Does about {@code units} of work, and returns the amount that it did. */
-    long advance(long units) {
+    @Override
+    public long advance(long units) {
         long bytesBefore = bytes;
         long visited = 0;
         while (!isDone()) {
@@ -118,17 +118,18 @@ final class SlicedRead {
         return visited;
     }
 
-    boolean isDone() {
+    @Override
+    public boolean isDone() {
         return parts.isEmpty() || bytes > maxBytes;
     }
 
-    /** The size of the response so far. */
-    long sizeBytes() {
+    @Override
+    public long sizeBytes() {
         return bytes;
     }
 
-    /** Ends a read that {@link #isDone}, and returns its reply. {@code started} is the reply that the first step created. */
-    Reply finish(Reply started) {
+    @Override
+    public Reply finish(Reply started) {
         cancel();
         if (bytes > maxBytes) {
             undo.forEach(Runnable::run);
@@ -137,8 +138,8 @@ final class SlicedRead {
         return finish.apply(started);
     }
 
-    /** Releases the view of the tree. */
-    void cancel() {
+    @Override
+    public void cancel() {
         parts.clear();
         if (view != null) {
             view.close();

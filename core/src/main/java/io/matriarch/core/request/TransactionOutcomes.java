@@ -60,13 +60,13 @@ final class TransactionOutcomes {
 
     /** Handles a transaction of the connection's session that the connection is not waiting for. */
     private void foreign(ClientConnection link, TxnHeader header) {
-        String session = "session 0x" + Long.toHexString(link.sessionId);
+        String session = "session 0x" + Long.toHexString(link.sessionId());
         if (!serving.hasQuorum()) {
             connections.close(link, session + " wrote through another server");
-        } else if (header.type() == OpCode.ERROR && !sessions.isKnown(link.sessionId)) {
+        } else if (header.type() == OpCode.ERROR && !sessions.isKnown(link.sessionId())) {
             connections.close(link, session + " could not be upgraded to a global session");
         } else {
-            link.mayHaveMoved = true;
+            link.sessionWroteElsewhere();
         }
     }
 
@@ -82,14 +82,14 @@ final class TransactionOutcomes {
         if (link == null) {
             return null;
         }
-        QueuedRequest last = link.queue.peekLast();
-        boolean isAsked = last != null && last.opcode == OpCode.CLOSE_SESSION;
+        QueuedRequest last = link.requests().last();
+        boolean isAsked = last != null && last.opcode() == OpCode.CLOSE_SESSION;
         sessions.closed(sessionId, isAsked ? "closed by its client" : "expired");
         if (!isAsked) {
             connections.close(link, "session 0x" + Long.toHexString(sessionId) + " expired");
             return null;
         }
-        last.closesLink = true;
+        last.closeAfterReply();
         pipeline.resolve(now, last, WriteReplies.of(last, txn, result));
         return link;
     }

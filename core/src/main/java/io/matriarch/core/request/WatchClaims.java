@@ -13,13 +13,31 @@ final class WatchClaims {
     private long totalBytes;
     private boolean hasEnded;
 
+    /** The peak heap use of the watches and identities of one connection. */
+    static final class Claim {
+        private long claimedBytes;
+
+        /** The peak while there was room for more. */
+        private long acceptedBytes;
+
+        /** Records the current use at a time when there is room for more. */
+        void accept(long bytes) {
+            acceptedBytes = Math.max(acceptedBytes, bytes);
+        }
+
+        /** The part of the current use that was added after room became scarce. It may be negative. */
+        long excessOf(long bytes) {
+            return bytes - acceptedBytes;
+        }
+    }
+
     /** Records the current use of a connection. */
     void note(ClientConnection link, long bytes) {
-        if (bytes > link.claimedBytes) {
-            link.claimedBytes = bytes;
-            long before = bySession.getOrDefault(link.sessionId, 0L);
+        if (bytes > link.watchClaim().claimedBytes) {
+            link.watchClaim().claimedBytes = bytes;
+            long before = bySession.getOrDefault(link.sessionId(), 0L);
             if (bytes > before) {
-                bySession.put(link.sessionId, bytes);
+                bySession.put(link.sessionId(), bytes);
                 totalBytes += bytes - before;
             }
         }

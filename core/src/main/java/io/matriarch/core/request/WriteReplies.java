@@ -27,21 +27,21 @@ final class WriteReplies {
     static Reply of(QueuedRequest request, Txn txn, TxnResult result) {
         long zxid = txn.header().zxid().value();
         if (result.err() != ErrorCode.OK) {
-            return Reply.failed(request.xid, zxid, err(request, result));
+            return Reply.failed(request.xid(), zxid, err(request, result));
         }
-        if (request.request instanceof KeeperRequest extension) {
-            return new Reply(request.xid, zxid, ErrorCode.OK, KeeperParts.response(extension));
+        if (request.request() instanceof KeeperRequest extension) {
+            return new Reply(request.xid(), zxid, ErrorCode.OK, KeeperParts.response(extension));
         }
         TxnBody body = txn.body();
         Response response = body instanceof MultiTxn multi
                 ? multi(request, multi, result)
-                : body(asked(request.request, txn.header().type()), body, result);
-        return new Reply(request.xid, zxid, ErrorCode.OK, response);
+                : body(asked(request.request(), txn.header().type()), body, result);
+        return new Reply(request.xid(), zxid, ErrorCode.OK, response);
     }
 
     /** Deviation: for a multi that arrives through a follower, ZooKeeper returns SESSION_EXPIRED instead. */
     private static int err(QueuedRequest request, TxnResult result) {
-        boolean isOfLocalSession = request.isRefusedLocally && result.err() == ErrorCode.SESSION_EXPIRED;
+        boolean isOfLocalSession = request.isRefusedLocally() && result.err() == ErrorCode.SESSION_EXPIRED;
         return isOfLocalSession ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION : result.err();
     }
 
@@ -62,8 +62,9 @@ final class WriteReplies {
         for (int i = 0; i < multi.parts().size(); i++) {
             SubTxn part = multi.parts().get(i);
             TxnResult partResult = result.parts().get(i);
-            Request op =
-                    request.request instanceof Request.Multi asked ? asked.ops().get(results.size()) : null;
+            Request op = request.request() instanceof Request.Multi asked
+                    ? asked.ops().get(results.size())
+                    : null;
             if (KeeperParts.isOfDescendant(op, part)) {
                 continue;
             } else if (op instanceof KeeperRequest extension && !isFailed) {

@@ -4,7 +4,10 @@ import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.SessionWriter;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.client.OpCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports to the host which client is behind a session, because the transaction log holds only session ids. A connection is reported with
@@ -19,6 +22,12 @@ final class WriterReports {
     private final Database database;
     private final EffectSink out;
 
+    /** The identities and the time of the last report for one connection. */
+    static final class LastReport {
+        private @Nullable List<Id> identities;
+        private long nanos;
+    }
+
     WriterReports(boolean isEnabled, AccessControl access, Database database, EffectSink out) {
         this.isEnabled = isEnabled;
         this.access = access;
@@ -29,22 +38,23 @@ final class WriterReports {
     /** Handles a write that is about to be forwarded to the leader. */
     @SuppressWarnings("ReferenceEquality") // authentication replaces the list
     void forwarded(QueuedRequest write) {
-        ClientConnection link = write.link;
-        boolean isRepeat = link.reportedIdentities == write.identities;
+        ClientConnection link = write.link();
+        LastReport last = link.writerReport();
+        boolean isRepeat = last.identities == write.identities();
         // A session that closes before it has written has no ephemeral znodes to delete.
-        boolean isReader = write.opcode == OpCode.CLOSE_SESSION && link.reportedIdentities == null;
-        if (!isEnabled || isReader || (isRepeat && write.receivedNanos - link.reportedNanos < REPEAT_NANOS)) {
+        boolean isReader = write.opcode() == OpCode.CLOSE_SESSION && last.identities == null;
+        if (!isEnabled || isReader || (isRepeat && write.receivedNanos() - last.nanos < REPEAT_NANOS)) {
             return;
         }
         out.emit(new Effect.RecordWriter(new SessionWriter(
-                link.sessionId,
-                link.address,
-                access.shown(write.identities),
+                link.sessionId(),
+                link.address(),
+                access.shown(write.identities()),
                 database.tree().lastApplied(),
-                write.xid,
+                write.xid(),
                 isRepeat,
-                link.reportedNanos)));
-        link.reportedIdentities = write.identities;
-        link.reportedNanos = write.receivedNanos;
+                last.nanos)));
+        last.identities = write.identities();
+        last.nanos = write.receivedNanos();
     }
 }

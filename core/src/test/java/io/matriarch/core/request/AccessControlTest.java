@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.port.Now;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -78,7 +77,7 @@ class AccessControlTest {
     void whoShowedACertificateIsKnownByItsSubject() {
         Id subject = new Id("x509", "CN=pat,O=example");
         Event.ClientLinkUp client = new Event.ClientLinkUp(new LinkId(1), "10.1.2.3", List.of(subject));
-        List<Id> identities = new ClientConnection(client, new Now(0, 0)).identities;
+        List<Id> identities = new ClientIdentities(client.address(), client.identities()).list();
         assertThat(identities).containsExactly(IP, subject);
         AccessControl access = with(AclSchemes.DEFAULT.with("x509", id -> id.startsWith("CN=")));
         assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities, TxnLimit.NONE))

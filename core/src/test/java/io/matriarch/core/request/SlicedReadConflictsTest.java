@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.Effect;
-import io.matriarch.core.port.Event;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -154,14 +153,14 @@ class SlicedReadConflictsTest {
         start(MemoryBudget.UNLIMITED);
         SendWindow window =
                 new SendWindow(LIMITS, new OutputMemory(server.database.memory().ledger()), effect -> {});
-        ClientConnection link = new ClientConnection(new Event.ClientLinkUp(owner.link, "10.0.0.1"), server.now());
+        ConnectionOutput output = new ConnectionOutput(owner.link);
         SlicedRead read = new SlicedRead(server.tree, Long.MAX_VALUE);
         read.visitBelow(server.tree.find("/wide"), false, child -> 0);
 
-        window.send(link, new Reply(Reply.XID_WATCH, 1, ErrorCode.OK, null), read, ReadCost.SMALL);
-        window.flush(link);
+        window.send(output, new Reply(Reply.XID_WATCH, 1, ErrorCode.OK, null), read, ReadCost.SMALL);
+        window.flush(output);
 
-        assertThat(link.unsentEventBytes).isZero();
+        assertThat(output.unsentEventBytes()).isZero();
     }
 
     private List<TestClient> clients(int count) {

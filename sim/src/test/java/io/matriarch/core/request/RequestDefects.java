@@ -8,6 +8,7 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.WatchEvent;
+import java.lang.reflect.Field;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 
@@ -62,11 +63,11 @@ public final class RequestDefects {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean begin(
                 @Advice.This SendWindow window,
-                @Advice.Argument(0) ClientConnection link,
+                @Advice.Argument(0) ConnectionOutput output,
                 @Advice.Argument(1) Reply reply) {
             boolean isEvent = reply.body() instanceof WatchEvent;
             if (isEvent) {
-                window.overtake(link, reply);
+                window.overtake(output, reply);
             }
             return isEvent;
         }
@@ -83,9 +84,12 @@ public final class RequestDefects {
     /** In ClientService.endReadOnly: readers go on as if nothing had been. */
     public static final class ReadersStay {
         @Advice.OnMethodEnter
-        static void begin(@Advice.FieldValue("connections") ClientConnections connections) {
+        static void begin(@Advice.FieldValue("connections") ClientConnections connections)
+                throws ReflectiveOperationException {
+            Field isReadOnly = ClientConnection.class.getDeclaredField("isReadOnly");
+            isReadOnly.setAccessible(true);
             for (ClientConnection link : connections.all()) {
-                link.isReadOnly = false;
+                isReadOnly.setBoolean(link, false);
             }
         }
     }
