@@ -15,7 +15,7 @@ class BrokenSessionsTest {
     void anEphemeralOfALocalSessionIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ONCE)
-                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false)
+                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false)
                         .and(Defect.answers("request.ZnodeChanges.isKnown", true)));
     }
 
@@ -24,7 +24,7 @@ class BrokenSessionsTest {
     void anEphemeralWithoutUpgradeIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false));
+                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false));
     }
 
     /** Two servers would answer for it. */
@@ -81,7 +81,7 @@ class BrokenSessionsTest {
     void readersThatStayWhenThereIsAQuorumAreCaught() {
         DefectAssertions.in(Focus.READ_ONLY)
                 .by(Invariant.READ_ONLY, Invariant.TRUE_WATCH_EVENT)
-                .isCaught(Defect.changes("request.ClientService.endReadOnly", RequestDefects.ReadersStay.class)
+                .isCaught(Defect.changes("request.ServingTransitions.endReadOnly", RequestDefects.ReadersStay.class)
                         .and(Defect.skips("session.LocalSessions.endReadOnly")));
     }
 }

@@ -50,7 +50,7 @@ class MixedVariantsTest {
     void anEphemeralWithoutUpgradeUnderAnApacheLeaderIsCaught() {
         DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false));
+                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false));
     }
 
     /** ZAB-D17: a follower of Apache's passes on whatever its client asks for. */

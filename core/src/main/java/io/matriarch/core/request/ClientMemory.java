@@ -3,6 +3,7 @@ package io.matriarch.core.request;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.watch.WatchTable;
@@ -129,6 +130,14 @@ final class ClientMemory {
         }
         evictions.complete(now);
         return true;
+    }
+
+    /** Handles a connection that the host closes because of one of its own limits. */
+    void closedByHost(Now now, LinkId id) {
+        ClientConnection link = connections.get(id);
+        if (link != null) {
+            evictions.closedByHost(now, link);
+        }
     }
 
     /** Records that a client reads nothing. */

@@ -61,7 +61,15 @@ final class ConnectionTimeouts {
         nextScanNanos = now.plusMillis(Math.max(1, config.tickMillis() / SCANS_PER_TICK));
     }
 
+    /** Starts the timeout for held connections if the leader's lease has just ended. */
+    void noteEndOfLease(Now now) {
+        if (serving.hasLeaseJustEnded(now)) {
+            connections.all().forEach(link -> link.timers().startHolding(now));
+        }
+    }
+
     void close(Now now) {
+        noteEndOfLease(now);
         pause(now);
         for (ClientConnection link : connections.copy()) {
             link.requests().trim();

@@ -14,6 +14,7 @@ final class FrameIntake {
     private final ClientConnections connections;
     private final Handshakes handshakes;
     private final RequestPipeline pipeline;
+    private final Responder responder;
     private final RequestThrottle throttle;
     private final SendWindow window;
     private boolean isSuspended;
@@ -23,12 +24,14 @@ final class FrameIntake {
             ClientConnections connections,
             Handshakes handshakes,
             RequestPipeline pipeline,
+            Responder responder,
             RequestThrottle throttle,
             SendWindow window) {
         this.serving = serving;
         this.connections = connections;
         this.handshakes = handshakes;
         this.pipeline = pipeline;
+        this.responder = responder;
         this.throttle = throttle;
         this.window = window;
     }
@@ -107,7 +110,7 @@ final class FrameIntake {
             return;
         }
         if (serving.serves(now, link)) {
-            pipeline.answerDue(now, link);
+            responder.answerDue(now, link);
         }
         while (serving.serves(now, link) && link.requests().hasHeld() && !link.isOutputBlocked()) {
             if (link.isClosing()) {
@@ -128,11 +131,11 @@ final class FrameIntake {
         if (isSuspended) {
             return;
         }
-        ConnectionOutput waiting = window.nextWaiting(pipeline::currentCost);
+        ConnectionOutput waiting = window.nextWaiting(responder::currentCost);
         while (waiting != null) {
             window.sendWaiting(waiting);
             takeHeldOf(now, waiting.id());
-            waiting = window.nextWaiting(pipeline::currentCost);
+            waiting = window.nextWaiting(responder::currentCost);
         }
         takeTurns(now);
     }

@@ -15,7 +15,7 @@ final class TransactionOutcomes {
     private final ClientSessions sessions;
     private final OrphanedWrites orphans;
     private final Handshakes handshakes;
-    private final RequestPipeline pipeline;
+    private final Responder responder;
 
     TransactionOutcomes(
             ServingState serving,
@@ -23,13 +23,13 @@ final class TransactionOutcomes {
             ClientSessions sessions,
             OrphanedWrites orphans,
             Handshakes handshakes,
-            RequestPipeline pipeline) {
+            Responder responder) {
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
         this.orphans = orphans;
         this.handshakes = handshakes;
-        this.pipeline = pipeline;
+        this.responder = responder;
     }
 
     /** Handles an applied transaction. Returns the connection that was waiting for it and can now proceed, or null. */
@@ -51,7 +51,7 @@ final class TransactionOutcomes {
             }
             return null;
         }
-        if (pipeline.written(now, link, txn, result)) {
+        if (responder.written(now, link, txn, result)) {
             return link;
         }
         foreign(link, header);
@@ -90,7 +90,21 @@ final class TransactionOutcomes {
             return null;
         }
         last.closeAfterReply();
-        pipeline.resolve(now, last, WriteReplies.of(last, txn, result));
+        responder.resolve(now, last, WriteReplies.of(last, txn, result));
         return link;
+    }
+
+    /**
+     * Closes every connection with a session, because its watches may have missed events. Connections before the handshake stay open.
+     */
+    void treeReplaced() {
+        for (ClientConnection link : connections.copy()) {
+            if (!link.isConnecting()) {
+                connections.close(link, "the database was replaced by a snapshot");
+            }
+        }
+        orphans.clear();
+        handshakes.clear();
+        sessions.treeReplaced();
     }
 }

@@ -81,7 +81,7 @@ public final class RequestDefects {
         }
     }
 
-    /** In ClientService.endReadOnly: readers go on as if nothing had been. */
+    /** In ServingTransitions.endReadOnly: readers go on as if nothing had been. */
     public static final class ReadersStay {
         @Advice.OnMethodEnter
         static void begin(@Advice.FieldValue("connections") ClientConnections connections)
