@@ -30,6 +30,11 @@ final class AccessControl {
         this.schemes = schemes;
     }
 
+    /** Returns the evaluator for these settings. */
+    static AccessControl of(ZnodeConfig config) {
+        return new AccessControl(config.aclChecks(), config.schemes());
+    }
+
     /** Whether {@code acl} grants {@code permission} to a client with {@code identities} (CLIENT-11.2). */
     boolean permits(List<Acl> acl, int permission, List<Id> identities) {
         if (checks == AclChecks.SKIPPED || acl == Acl.OPEN || acl.isEmpty() || isSuper(identities)) {
@@ -53,11 +58,11 @@ final class AccessControl {
      * Returns the ACL to store for the one that a client sent (CLIENT-11.3). Duplicates are removed, and "auth" is replaced by the client's
      * identities.
      *
-     * @return null if the ACL is invalid, which the client receives as INVALID_ACL. If the ACL exceeds {@code limit}, the result is only a
+     * @return null if the ACL is invalid, which the client receives as INVALID_ACL. If the ACL exceeds {@code maxBytes}, the result is only a
      *     part of it that also exceeds the limit, because a request of 1 MB could expand to gigabytes
      */
     @Nullable
-    List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities, TxnLimit limit) {
+    List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities, long maxBytes) {
         if (given == null || given.isEmpty()) {
             return null;
         }
@@ -73,7 +78,7 @@ final class AccessControl {
                     return null;
                 }
                 fixed.add(entry);
-            } else if (!limit.isExceededBy(expandedBytes)) {
+            } else if (expandedBytes <= maxBytes) {
                 List<Acl> own = grantToOwn(entry.perms(), identities);
                 if (own.isEmpty()) {
                     return null;

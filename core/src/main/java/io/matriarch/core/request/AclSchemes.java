@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AclSchemes {
     /** {@code digest} and {@code ip}. */
-    public static final AclSchemes DEFAULT = new AclSchemes(Map.of())
-            .with(AccessControl.DIGEST, BuiltInScheme.DIGEST)
-            .with(AccessControl.IP, BuiltInScheme.IP);
+    public static final AclSchemes DEFAULT =
+            new AclSchemes(Map.of()).with("digest", BuiltInScheme.DIGEST).with("ip", BuiltInScheme.IP);
 
     /** Used only for lookups, so no output depends on hash order. */
     private final Map<String, AclScheme> byName;

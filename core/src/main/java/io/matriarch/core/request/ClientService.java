@@ -50,7 +50,7 @@ public final class ClientService {
     /** Creates a service that is not serving yet. */
     public ClientService(ClientServiceConfig config, Database database, EffectSink out) {
         this.config = config;
-        access = config.znodes().access();
+        access = AccessControl.of(config.znodes());
         keeper = new KeeperService(config, serving::upstream, out);
         WatchTable watches = new WatchTable(this::fired);
 
@@ -102,7 +102,7 @@ public final class ClientService {
         transitions = new ServingTransitions(
                 serving, connections, sessions, handshakes, orphans, keeper, forwarder, intake, memory, out);
         timer = new ServiceTimer(connections, sessions, handshakes, timeouts, intake, deferred, memory, evictions);
-        metrics = new ClientServiceMetrics(connections, sessions, watches, output, backlog);
+        metrics = new ConnectionMetrics(connections, sessions, watches, output, backlog);
         database.setListener(upstreamEvents);
         database.tree().setReleaseListener(outputMemory.shared()::released);
     }

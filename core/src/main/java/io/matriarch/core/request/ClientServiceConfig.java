@@ -6,7 +6,7 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a {@link ClientService}.
+ * The configuration of a {@code ClientService}.
  *
  * @param self the id of this server, which is the top byte of its session ids; 1 if standalone
  * @param tickMillis how long a handshake may wait for this server to start serving

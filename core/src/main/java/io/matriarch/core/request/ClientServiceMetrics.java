@@ -3,66 +3,43 @@ package io.matriarch.core.request;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.watch.WatchTable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Exposes the metrics, sessions and watches of a {@link ClientService} to operators. */
-public final class ClientServiceMetrics {
-    private final ClientConnections connections;
-    private final ClientSessions sessions;
+/** Exposes the metrics, sessions and watches of a {@code ClientService} to operators. */
+public abstract class ClientServiceMetrics {
     private final WatchTable watches;
-    private final ClientOutput output;
-    private final RequestBacklog backlog;
 
-    ClientServiceMetrics(
-            ClientConnections connections,
-            ClientSessions sessions,
-            WatchTable watches,
-            ClientOutput output,
-            RequestBacklog backlog) {
-        this.connections = connections;
-        this.sessions = sessions;
+    /** For the core's implementation only. */
+    protected ClientServiceMetrics(WatchTable watches) {
         this.watches = watches;
-        this.output = output;
-        this.backlog = backlog;
     }
+
+    /** Visits the open connections, oldest first. */
+    protected abstract void forEachConnection(Consumer<LinkId> action);
+
+    /** Returns the connection of the session, or null if it is not connected to this server. */
+    protected abstract @Nullable LinkId connectionOf(long sessionId);
+
+    /** Returns the session of a connection, or 0 if the connection is closed or has none. */
+    protected abstract long sessionOf(LinkId link);
 
     /** Returns the current metrics. */
-    public ClientStats stats() {
-        return output.stats(connections.all().size(), backlog);
-    }
+    public abstract ClientStats stats();
 
     /** Returns the current metrics with one entry per connection. */
-    public ClientStats.Detailed detailed() {
-        List<ClientStats.Link> each = new ArrayList<>(connections.all().size());
-        for (ClientConnection link : connections.all()) {
-            each.add(link.stats());
-        }
-        return new ClientStats.Detailed(stats(), each);
-    }
+    public abstract ClientStats.Detailed detailed();
 
     /** Resets the counters and latencies, either of each connection or of the whole server. */
-    public void reset(boolean ofLinks) {
-        if (ofLinks) {
-            connections.all().forEach(link -> link.traffic().reset());
-        } else {
-            output.reset();
-            backlog.throttle().reset();
-        }
-    }
+    public abstract void reset(boolean ofLinks);
 
     /** Returns the number of local sessions. */
-    public int localSessionCount() {
-        return sessions.local().count();
-    }
+    public abstract int localSessionCount();
 
     /** Returns the local sessions grouped by expiry time, or null if local sessions are disabled. */
-    public @Nullable List<Expiry> localExpiries() {
-        return sessions.rules().hasLocal() ? sessions.local().expiries() : null;
-    }
+    public abstract @Nullable List<Expiry> localExpiries();
 
     /** Returns the number of watches, counted as ZooKeeper does. */
     public int watchCount() {
@@ -83,18 +60,18 @@ public final class ClientServiceMetrics {
     public WatchList watchesByConnection(int limit) {
         WatchList list = new WatchList(watches.totals(), limit, false);
         WatchTable.Visitor visitor = addingTo(list);
-        connections.all().forEach(link -> watches.visit(link.id(), visitor));
+        forEachConnection(link -> watches.visit(link, visitor));
         return list;
     }
 
     /** Returns the paths with a data or existence watch of this session, or null if it is not connected to this server. */
     public @Nullable List<String> watchesOf(long sessionId, int limit) {
-        ClientConnection link = connections.of(sessionId);
+        LinkId link = connectionOf(sessionId);
         if (link == null) {
             return null;
         }
         WatchList list = new WatchList(watches.totals(), limit, false);
-        watches.visit(link.id(), addingTo(list));
+        watches.visit(link, addingTo(list));
         return IntStream.range(0, list.size()).mapToObj(list::path).toList();
     }
 
@@ -109,9 +86,9 @@ public final class ClientServiceMetrics {
         return new WatchTable.Visitor() {
             @Override
             public void watch(LinkId id, String path) {
-                ClientConnection link = connections.get(id);
-                if (link != null) {
-                    list.add(link.sessionId(), path);
+                long sessionId = sessionOf(id);
+                if (sessionId != 0) {
+                    list.add(sessionId, path);
                 }
             }
 

@@ -4,7 +4,7 @@ import io.matriarch.core.port.LinkId;
 import java.util.List;
 
 /**
- * The metrics of a {@link ClientService}, for the four-letter words. Counters and latencies cover the time since the start or the last
+ * The metrics of a {@code ClientService}, for the four-letter words. Counters and latencies cover the time since the start or the last
  * reset.
  *
  * @param connections the number of open client connections

@@ -19,7 +19,7 @@ public final class OperatorAccess {
 
     /** Creates a checker that uses the settings for clients. */
     public OperatorAccess(ZnodeConfig znodes, AuthenticationRules rules) {
-        this.access = znodes.access();
+        this.access = AccessControl.of(znodes);
         this.enforced = new AccessControl(AclChecks.ENFORCED, znodes.schemes());
         this.authentication = new Authentication(rules);
     }

@@ -31,9 +31,13 @@ public record TxnLimit(int maxBytes, Report report) {
         void refused(WriteRequest request, long sizeBytes);
     }
 
+    int maxBodyBytes() {
+        return maxBytes - AROUND_BODY_BYTES;
+    }
+
     /** Whether a body of this size exceeds the limit. */
     boolean isExceededBy(long bodyBytes) {
-        return bodyBytes > maxBytes - AROUND_BODY_BYTES;
+        return bodyBytes > maxBodyBytes();
     }
 
     /** Returns {@code body} if it fits, and otherwise the body to propose instead. */

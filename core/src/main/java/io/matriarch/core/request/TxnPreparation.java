@@ -96,7 +96,7 @@ public final class TxnPreparation {
         this.membership = membership;
         this.limit = limit;
         this.hasKeeper = config.hasKeeper();
-        this.access = config.access();
+        this.access = AccessControl.of(config);
         this.pending = new PendingTree(tree, isDigesting);
         this.quotas = new QuotaChecks(tree, config.enforcesQuotas());
         this.znodes = new ZnodeChanges(pending, this::isAlive, config, quotas, limit);

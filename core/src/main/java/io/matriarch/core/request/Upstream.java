@@ -4,16 +4,16 @@ import io.matriarch.wire.Bytes;
 
 /**
  * The channel to the leader while this server is serving: the leader itself, or a learner's connection to it. Calls are handled in order.
- * Each call has one outcome, which is reported to {@link ClientService} unless serving stops first.
+ * Each call has one outcome, which is reported to {@code ClientService} unless serving stops first.
  */
 public interface Upstream {
     /** Submits a write. The outcome is an applied transaction with the request's session id and cxid. */
     void submit(WriteRequest request);
 
-    /** Requests a sync. {@link ClientService#synced(Now)} is called in request order, after every transaction that it must reflect. */
+    /** Requests a sync. {@code ClientService.synced} is called in request order, after every transaction that it must reflect. */
     void sync(long sessionId, int cxid, Bytes body);
 
-    /** Asks the leader whether the session may resume on this server. The outcome is {@link ClientService#revalidated}. */
+    /** Asks the leader whether the session may resume on this server. The outcome is {@code ClientService.revalidated}. */
     void revalidate(long sessionId, int timeoutMillis);
 
     /**

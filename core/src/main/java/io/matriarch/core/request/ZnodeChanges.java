@@ -50,7 +50,7 @@ final class ZnodeChanges {
     ZnodeChanges(PendingTree pending, LongPredicate isAlive, ZnodeConfig config, QuotaChecks quotas, TxnLimit limit) {
         this.pending = pending;
         this.isAlive = isAlive;
-        this.access = config.access();
+        this.access = AccessControl.of(config);
         this.config = config;
         this.quotas = quotas;
         this.limit = limit;
@@ -94,7 +94,7 @@ final class ZnodeChanges {
         if (slash < 0 || given.indexOf('\0') >= 0) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit);
+        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit.maxBodyBytes());
         if (acl == null) {
             return failed(ErrorCode.INVALID_ACL);
         }
@@ -271,7 +271,7 @@ final class ZnodeChanges {
         if (!ZnodePath.isValid(request.path())) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit);
+        List<Acl> acl = access.fixUp(request.acl(), call.identities, limit.maxBodyBytes());
         if (acl == null) {
             return failed(ErrorCode.INVALID_ACL);
         }

@@ -60,11 +60,6 @@ public record ZnodeConfig(
         return new ZnodeConfig(aclChecks, others, grantsTtl, enforcesQuotas, removal, hasKeeper);
     }
 
-    /** Returns an ACL evaluator for these settings. */
-    AccessControl access() {
-        return new AccessControl(aclChecks, schemes);
-    }
-
     /** Returns a copy with TTL znodes enabled or disabled. */
     public ZnodeConfig withTtl(boolean grants) {
         return new ZnodeConfig(aclChecks, schemes, grants, enforcesQuotas, removal, hasKeeper);

@@ -49,8 +49,8 @@ class AccessControlTest {
     @Test
     void fixUpOf11p3() {
         List<Id> ids = List.of(IP, PAT, new Id("digest", "two:h"), SUPER);
-        assertThat(ACCESS.fixUp(null, ids, TxnLimit.NONE)).isNull();
-        assertThat(ACCESS.fixUp(List.of(), ids, TxnLimit.NONE)).isNull();
+        assertThat(ACCESS.fixUp(null, ids, Long.MAX_VALUE)).isNull();
+        assertThat(ACCESS.fixUp(List.of(), ids, Long.MAX_VALUE)).isNull();
         assertThat(fixUp(ids, acl(1, "world", "anyone"), acl(1, "world", "anyone"), acl(2, "ip", "1.2.3.4")))
                 .containsExactly(acl(1, "world", "anyone"), acl(2, "ip", "1.2.3.4"));
         assertThat(fixUp(ids, acl(5, "auth", null)))
@@ -69,7 +69,7 @@ class AccessControlTest {
     }
 
     private static List<Acl> fixUp(List<Id> identities, Acl... entries) {
-        return ACCESS.fixUp(List.of(entries), identities, TxnLimit.NONE);
+        return ACCESS.fixUp(List.of(entries), identities, Long.MAX_VALUE);
     }
 
     /** CLIENT-11.4: the name in a certificate counts from the first request on, beside the address. */
@@ -80,7 +80,7 @@ class AccessControlTest {
         List<Id> identities = new ClientIdentities(client.address(), client.identities()).list();
         assertThat(identities).containsExactly(IP, subject);
         AccessControl access = with(AclSchemes.DEFAULT.with("x509", id -> id.startsWith("CN=")));
-        assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities, TxnLimit.NONE))
+        assertThat(access.fixUp(List.of(acl(31, "auth", "")), identities, Long.MAX_VALUE))
                 .containsExactly(acl(31, "x509", "CN=pat,O=example"));
         assertThat(access.permits(List.of(acl(31, "x509", "CN=pat,O=example")), Permission.WRITE, identities))
                 .isTrue();
@@ -93,7 +93,7 @@ class AccessControlTest {
     void saslEntriesNameUsersAndPrincipals() {
         AccessControl access = with(AclSchemes.DEFAULT.with("sasl", new SaslScheme("anybody")));
         List<Id> bob = List.of(IP, new Id("sasl", "bob"));
-        assertThat(access.fixUp(List.of(acl(31, "auth", "")), bob, TxnLimit.NONE))
+        assertThat(access.fixUp(List.of(acl(31, "auth", "")), bob, Long.MAX_VALUE))
                 .containsExactly(acl(31, "sasl", "bob"));
         for (String entry : new String[] {"bob", "anybody"}) {
             assertThat(access.permits(List.of(acl(31, "sasl", entry)), Permission.READ, bob))
@@ -106,12 +106,12 @@ class AccessControlTest {
                         List.of(acl(31, "sasl", "bob")), Permission.READ, List.of(IP, new Id("sasl", "super"))))
                 .isTrue();
         for (String good : new String[] {"", "bob", "a/b/c", "bob@HERE", "zk/host@HERE", "@"}) {
-            assertThat(access.fixUp(List.of(acl(1, "sasl", good)), bob, TxnLimit.NONE))
+            assertThat(access.fixUp(List.of(acl(1, "sasl", good)), bob, Long.MAX_VALUE))
                     .as(good)
                     .isNotNull();
         }
         for (String bad : new String[] {"a@b@c", "a/b/c@d", "a@b/c"}) {
-            assertThat(access.fixUp(List.of(acl(1, "sasl", bad)), bob, TxnLimit.NONE))
+            assertThat(access.fixUp(List.of(acl(1, "sasl", bad)), bob, Long.MAX_VALUE))
                     .as(bad)
                     .isNull();
         }
@@ -125,7 +125,7 @@ class AccessControlTest {
         assertThat(ACCESS.permits(old, Permission.READ, bob)).isFalse();
         assertThat(ACCESS.permits(old, Permission.READ, List.of(IP, SUPER))).isTrue();
         assertThat(AccessControl.redacted(old)).isEqualTo(old);
-        assertThat(ACCESS.fixUp(old, bob, TxnLimit.NONE)).isNull();
+        assertThat(ACCESS.fixUp(old, bob, Long.MAX_VALUE)).isNull();
     }
 
     /** Compat: whose scheme access lists do not know is told the scheme only. */
@@ -159,5 +159,11 @@ class AccessControlTest {
 
     private static Request.Auth packet(String scheme, String auth) {
         return new Request.Auth(0, scheme, Bytes.utf8(auth));
+    }
+
+    @Test
+    void digestUsesTheGivenAlgorithm() {
+        assertThat(Authentication.digest("SHA-256", Bytes.utf8("super:test")))
+                .isEqualTo("super:wjySwxg860UATFtciuZ1lpzrCHrPeov6SPu/ZD56uig=");
     }
 }

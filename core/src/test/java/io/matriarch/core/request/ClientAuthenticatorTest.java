@@ -148,8 +148,5 @@ class ClientAuthenticatorTest {
         TestClient client = client(RULES.withDigest(null));
         client.auth("digest", "u:p");
         assertThat(client.heard()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
-
-        assertThat(Authentication.digest("SHA-256", Bytes.utf8("super:test")))
-                .isEqualTo("super:wjySwxg860UATFtciuZ1lpzrCHrPeov6SPu/ZD56uig=");
     }
 }

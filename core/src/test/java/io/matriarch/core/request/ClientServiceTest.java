@@ -409,8 +409,8 @@ class ClientServiceTest {
                 open.tree,
                 true,
                 session -> false,
-                MembershipChange.never(),
-                TxnLimit.NONE,
+                WriteFixtures.noReconfig(),
+                WriteFixtures.NO_LIMIT,
                 ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED));
         open.clientService.serve(open.now(), open);
         TestClient anybody = open.connected();

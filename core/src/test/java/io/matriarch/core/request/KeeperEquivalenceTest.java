@@ -41,7 +41,7 @@ class KeeperEquivalenceTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             random = new Random(seed);
             keeper = KeeperOperationsTest.serving(
-                            ZnodeConfig.DEFAULT.withKeeper(true), TxnLimit.NONE, MemoryBudget.UNLIMITED)
+                            ZnodeConfig.DEFAULT.withKeeper(true), WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED)
                     .connected();
             standard = Server.serving().connected();
             keeper.answer(new Request.AddWatch("/", 1));

@@ -33,13 +33,13 @@ class KeeperOperationsTest {
     private static final Request FLAGS = new Request.GetData(KeeperFlag.FLAGS_PATH, false);
     private static final Request READ_MISSING = new Request.MultiRead(List.of(new Request.GetData("/missing", false)));
 
-    private Server server = serving(KEEPER, TxnLimit.NONE, MemoryBudget.UNLIMITED);
+    private Server server = serving(KEEPER, WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED);
     private TestClient client = server.connected();
 
     static Server serving(ZnodeConfig config, TxnLimit limit, MemoryBudget budget) {
         Server server = new Server(Server.CONFIG.withAccess(null, config).withAudit(true), budget);
         server.preparation =
-                new TxnPreparation(server.tree, true, session -> false, MembershipChange.never(), limit, config);
+                new TxnPreparation(server.tree, true, session -> false, WriteFixtures.noReconfig(), limit, config);
         server.clientService.serve(server.now(), server);
         return server;
     }
@@ -51,7 +51,7 @@ class KeeperOperationsTest {
 
     @Test
     void withoutTheSettingTheServerAnswersLikeZooKeeper() {
-        restart(ZnodeConfig.DEFAULT, TxnLimit.NONE, MemoryBudget.UNLIMITED);
+        restart(ZnodeConfig.DEFAULT, WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED);
         assertThat(client.err(FLAGS)).isEqualTo(ErrorCode.NO_NODE);
         assertThat(client.err(new Request.Multi(List.of(removeAll("/a"))))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         client.send(removeAll("/a"));
@@ -71,7 +71,7 @@ class KeeperOperationsTest {
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(server.tree.find("/keeper").childNames()).containsExactly("own");
 
-        restart(KEEPER.withTtl(true), TxnLimit.NONE, MemoryBudget.UNLIMITED);
+        restart(KEEPER.withTtl(true), WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED);
         assertThat(data(FLAGS).toByteArray()).containsExactly(0xFF, 0xF8);
     }
 
@@ -153,7 +153,7 @@ class KeeperOperationsTest {
 
     @Test
     void aHardQuotaRejectsOnlyACreateThatHappensAndRemovalsFreeIt() {
-        restart(KEEPER.withQuotas(true), TxnLimit.NONE, MemoryBudget.UNLIMITED);
+        restart(KEEPER.withQuotas(true), WriteFixtures.NO_LIMIT, MemoryBudget.UNLIMITED);
         create("/q", "/q/a", "/q/a/b", "/zookeeper/quota/q");
         client.answer(new KeeperRequest.CreateIfNotExists(
                 "/zookeeper/quota/q/zookeeper_limits",
@@ -195,7 +195,7 @@ class KeeperOperationsTest {
     @Test
     void theRemovalsOfOneTransactionShareALimitOfZnodes() {
         create("/a", "/b");
-        createChildren("/a", RemovalLimits.MAX_ZNODES - 1);
+        createChildren("/a", WriteFixtures.MAX_REMOVED_ZNODES - 1);
 
         assertThat(results(new Request.Multi(List.of(removeAll("/a"), removeAll("/b")))))
                 .containsExactly(OpResult.failed(ErrorCode.OK), OpResult.failed(ErrorCode.NOT_EMPTY));
@@ -206,7 +206,7 @@ class KeeperOperationsTest {
     @Test
     void aSessionThatRepeatsFailingRemovalsIsLimitedForTheRestOfTheSecond() {
         create("/a", "/small", "/small/x");
-        createChildren("/a", RemovalLimits.MAX_ZNODES - 1);
+        createChildren("/a", WriteFixtures.MAX_REMOVED_ZNODES - 1);
         Request failing = new Request.Multi(List.of(removeAll("/a"), new Request.Check("/missing", -1)));
         for (int i = 0; i < 5; i++) {
             assertThat(results(failing).get(1).err()).isEqualTo(ErrorCode.NO_NODE);
@@ -232,7 +232,7 @@ class KeeperOperationsTest {
 
     @Test
     void aListAboveTheResponseLimitFailsInsteadOfBeingCut() {
-        restart(KEEPER, TxnLimit.NONE, new MemoryBudget(800 << 10, MemoryBudget.NO_LIMIT));
+        restart(KEEPER, WriteFixtures.NO_LIMIT, new MemoryBudget(800 << 10, MemoryBudget.NO_LIMIT));
         server.hasFastReaders = true;
         create("/a");
         createChildren("/a", 3_000);

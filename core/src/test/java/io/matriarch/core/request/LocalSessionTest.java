@@ -23,7 +23,7 @@ class LocalSessionTest {
     private static Server serving(SessionRules rules) {
         Server server = new Server(Server.CONFIG.withSessions(rules, 1_000));
         server.preparation = new TxnPreparation(
-                server.tree, true, id -> true, MembershipChange.never(), TxnLimit.NONE, ZnodeConfig.DEFAULT);
+                server.tree, true, id -> true, WriteFixtures.noReconfig(), WriteFixtures.NO_LIMIT, ZnodeConfig.DEFAULT);
         server.clientService.serve(server.now(), server);
         return server;
     }
