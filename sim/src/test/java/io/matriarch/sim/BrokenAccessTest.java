@@ -12,21 +12,21 @@ class BrokenAccessTest {
     void aReadWithoutPermissionIsCaught() {
         DefectAssertions.inAnyRun()
                 .by(Invariant.ACL_ENFORCED)
-                .isCaught(Defect.answers("request.AccessControl.permitsReading", true));
+                .isCaught(Defect.answers("request.acl.AccessControl.permitsReading", true));
     }
 
     @Test
     void aWriteWithoutPermissionIsCaught() {
         DefectAssertions.inAnyRun()
                 .by(Invariant.ACL_ENFORCED)
-                .isCaught(Defect.answers("request.ZnodeChanges.whyNotDeleteFromParent", ErrorCode.OK));
+                .isCaught(Defect.answers("request.write.ZnodeChanges.whyNotDeleteFromParent", ErrorCode.OK));
     }
 
     @Test
     void anAclThatIsNotStoredIsCaught() {
         DefectAssertions.inAnyRun()
                 .by(Invariant.ACL_STORED)
-                .isCaught(Defect.changes("request.AccessControl.fixUp", RequestDefects.OpenAcl.class));
+                .isCaught(Defect.changes("request.acl.AccessControl.fixUp", RequestDefects.OpenAcl.class));
     }
 
     @Test

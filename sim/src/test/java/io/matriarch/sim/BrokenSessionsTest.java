@@ -15,8 +15,8 @@ class BrokenSessionsTest {
     void anEphemeralOfALocalSessionIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ONCE)
-                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false)
-                        .and(Defect.answers("request.ZnodeChanges.isKnown", true)));
+                .isCaught(Defect.answers("request.service.RequestForwarder.createsEphemeral", false)
+                        .and(Defect.answers("request.write.ZnodeChanges.isKnown", true)));
     }
 
     /** The leader knows nothing of the session, and tells its client that it ended. */
@@ -24,7 +24,7 @@ class BrokenSessionsTest {
     void anEphemeralWithoutUpgradeIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false));
+                .isCaught(Defect.answers("request.service.RequestForwarder.createsEphemeral", false));
     }
 
     /** Two servers would answer for it. */
@@ -40,7 +40,7 @@ class BrokenSessionsTest {
     void anEventThatOvertakesRepliesIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.TRUE_WATCH_EVENT, Invariant.WATCH_BEFORE_REPLY, Invariant.CLIENT_ORDER)
-                .isCaught(Defect.changes("request.SendWindow.send", RequestDefects.EventsOvertake.class));
+                .isCaught(Defect.changes("request.flow.SendWindow.send", RequestDefects.EventsOvertake.class));
     }
 
     /** Only a run in which a write happens between two slices of a listing can catch this. */
@@ -49,7 +49,7 @@ class BrokenSessionsTest {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CORRECT_REPLY, Invariant.WATCH_BEFORE_REPLY, Invariant.CLIENT_ORDER)
                 .isCaught(Defect.changes(
-                        "request.SlicedRead.finish", RequestDefects.SlicedReadsClaimTheLatestState.class));
+                        "request.read.SlicedRead.finish", RequestDefects.SlicedReadsClaimTheLatestState.class));
     }
 
     /** A client would read what it wrote later. */
@@ -57,7 +57,7 @@ class BrokenSessionsTest {
     void aReadThatIsOvertakenByALaterWriteIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CLIENT_ORDER, Invariant.CORRECT_REPLY, Invariant.CLIENT_HISTORY)
-                .isCaught(Defect.answers("request.RequestQueue.hasOnlyReads", true));
+                .isCaught(Defect.answers("request.connection.RequestQueue.hasOnlyReads", true));
     }
 
     /** Without a sync of its own, a fresh read shows what its server happens to have. */
@@ -65,7 +65,7 @@ class BrokenSessionsTest {
     void aFreshReadWithoutASyncIsCaught() {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
-                .isCaught(Defect.answers("request.LinearizableReads.needsSync", false));
+                .isCaught(Defect.answers("request.read.LinearizableReads.needsSync", false));
     }
 
     /** ZAB-D20. */
@@ -73,7 +73,8 @@ class BrokenSessionsTest {
     void aWriteAcknowledgedWithoutAQuorumIsCaught() {
         DefectAssertions.in(Focus.READ_ONLY)
                 .by(Invariant.READ_ONLY)
-                .isCaught(Defect.changes("request.QueuedRequest.refuse", RequestDefects.ChangesOfReaders.class));
+                .isCaught(Defect.changes(
+                        "request.connection.QueuedRequest.refuse", RequestDefects.ChangesOfReaders.class));
     }
 
     /** Their session is good for that server only, and what they read was old. */
@@ -81,7 +82,8 @@ class BrokenSessionsTest {
     void readersThatStayWhenThereIsAQuorumAreCaught() {
         DefectAssertions.in(Focus.READ_ONLY)
                 .by(Invariant.READ_ONLY, Invariant.TRUE_WATCH_EVENT)
-                .isCaught(Defect.changes("request.ServingTransitions.endReadOnly", RequestDefects.ReadersStay.class)
+                .isCaught(Defect.changes(
+                                "request.service.ServingTransitions.endReadOnly", RequestDefects.ReadersStay.class)
                         .and(Defect.skips("session.LocalSessions.endReadOnly")));
     }
 }

@@ -50,7 +50,7 @@ class MixedVariantsTest {
     void anEphemeralWithoutUpgradeUnderAnApacheLeaderIsCaught() {
         DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestForwarder.createsEphemeral", false));
+                .isCaught(Defect.answers("request.service.RequestForwarder.createsEphemeral", false));
     }
 
     /** ZAB-D17: a follower of Apache's passes on whatever its client asks for. */
@@ -58,7 +58,7 @@ class MixedVariantsTest {
     void aCheckThatBecomesATransactionIsCaught() {
         DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.NO_CRASH) // the core's own check of transactions
-                .isCaught(Defect.answers("request.TxnPreparation.isPartOnly", false));
+                .isCaught(Defect.answers("request.write.TxnPreparation.isPartOnly", false));
     }
 
     /** ELECTION-F10, ELECTION-8.18. */

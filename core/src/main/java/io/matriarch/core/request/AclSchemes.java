@@ -39,8 +39,7 @@ public final class AclSchemes {
         return byName.containsKey(name);
     }
 
-    @Nullable
-    AclScheme find(@Nullable String name) {
+    public @Nullable AclScheme find(@Nullable String name) {
         return byName.get(name);
     }
 

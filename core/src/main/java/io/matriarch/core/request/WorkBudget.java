@@ -10,10 +10,10 @@ package io.matriarch.core.request;
 public record WorkBudget(int units, long pauseNanos) {
     public static final WorkBudget DEFAULT = new WorkBudget(2048, 0);
 
-    static final int BYTES_PER_UNIT = 256;
+    public static final int BYTES_PER_UNIT = 256;
 
     /** Restoring a watch takes a lookup, two insertions and several long-lived objects. */
-    static final int UNITS_PER_NEW_WATCH = 8;
+    public static final int UNITS_PER_NEW_WATCH = 8;
 
     private static final int FREE_SHARES = 256;
 
@@ -26,7 +26,7 @@ public record WorkBudget(int units, long pauseNanos) {
     }
 
     /** The work of one request that is not counted. Small requests need no budget, because the host reads only 64 KB of them per turn. */
-    int freeUnits() {
+    public int freeUnits() {
         return units / FREE_SHARES;
     }
 }

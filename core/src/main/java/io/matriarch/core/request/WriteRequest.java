@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record WriteRequest(long sessionId, int cxid, int opcode, Bytes body, List<Id> identities) {
     /** The identity of an operator who closes a client's session. No client has only this identity, because each has its IP address. */
-    static final List<Id> OPERATOR = List.of(new Id("operator", ""));
+    public static final List<Id> OPERATOR = List.of(new Id("operator", ""));
 
     /** Whether the request comes from an operator, through any server, and not from the session itself. */
     public boolean isOfOperator() {

@@ -5,6 +5,8 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.request.service.ClientService;
+import io.matriarch.core.request.write.TxnPreparation;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -22,48 +24,48 @@ import java.util.Set;
  * One server with the least possible leader: what is passed on gets a transaction at once and takes effect when {@link
  * #settle} says so, in order.
  */
-final class Server implements Upstream {
+public final class Server implements Upstream {
     static final int TICK_MILLIS = 2000;
-    static final ClientServiceConfig CONFIG = ClientServiceConfig.of(new ServerId(1), TICK_MILLIS, 4000, 40_000);
+    public static final ClientServiceConfig CONFIG = ClientServiceConfig.of(new ServerId(1), TICK_MILLIS, 4000, 40_000);
 
-    final List<Effect> effects = new ArrayList<>();
-    final Database database;
-    final ClientService clientService;
-    DataTree tree = new DataTree();
-    TxnPreparation preparation = new TxnPreparation(tree, true);
+    public final List<Effect> effects = new ArrayList<>();
+    public final Database database;
+    public final ClientService clientService;
+    public DataTree tree = new DataTree();
+    public TxnPreparation preparation = new TxnPreparation(tree, true);
 
     /** Sessions that another server owns. */
-    final Set<Long> moved = new HashSet<>();
+    public final Set<Long> moved = new HashSet<>();
 
     /** Whether what it was given before it was suspended may be under way still. */
-    boolean mayYetPropose = true;
+    public boolean mayYetPropose = true;
 
     /** Responds to a sync like a leader that has nothing to commit. */
-    boolean syncsWithinCall;
+    public boolean syncsWithinCall;
 
     /** Whether the leader is one of ours. */
-    boolean revalidatesBehindWrites;
+    public boolean revalidatesBehindWrites;
 
     /** Whether {@link #settle} also takes the turns that sliced work needs. */
-    boolean settlesDeferredWork = true;
+    public boolean settlesDeferredWork = true;
 
     /** Whether {@link #settle} also reports all output as read. */
-    boolean hasFastReaders;
+    public boolean hasFastReaders;
 
     private final ArrayDeque<Runnable> outcomes = new ArrayDeque<>();
     private long millis = 1_000_000;
     private long zxid = 0x100000000L;
     private long links;
 
-    Server() {
+    public Server() {
         this(CONFIG);
     }
 
-    Server(ClientServiceConfig config) {
+    public Server(ClientServiceConfig config) {
         this(config, MemoryBudget.UNLIMITED);
     }
 
-    Server(ClientServiceConfig config, MemoryBudget budget) {
+    public Server(ClientServiceConfig config, MemoryBudget budget) {
         database = new Database(tree, budget);
         clientService = new ClientService(config, database, this::emit);
     }
@@ -91,17 +93,17 @@ final class Server implements Upstream {
     }
 
     /** A server that serves. */
-    static Server serving() {
+    public static Server serving() {
         Server server = new Server();
         server.clientService.serve(server.now(), server);
         return server;
     }
 
-    Now now() {
+    public Now now() {
         return new Now(millis * 1_000_000, millis);
     }
 
-    void pass(long moreMillis) {
+    public void pass(long moreMillis) {
         millis += moreMillis;
         clientService.tick(now());
     }
@@ -110,12 +112,12 @@ final class Server implements Upstream {
         return new LinkId(++links);
     }
 
-    TestClient client() {
+    public TestClient client() {
         return new TestClient(this, "10.0.0.1");
     }
 
     /** A client with a new session. */
-    TestClient connected() {
+    public TestClient connected() {
         TestClient client = client();
         client.connect(10_000);
         settle();
@@ -124,7 +126,7 @@ final class Server implements Upstream {
     }
 
     /** Lets everything take effect that was passed on. */
-    void settle() {
+    public void settle() {
         while (!outcomes.isEmpty() || (settlesDeferredWork && clientService.deadlineNanos() <= now().nanos())) {
             if (outcomes.isEmpty()) {
                 pass(0);
@@ -135,33 +137,33 @@ final class Server implements Upstream {
     }
 
     /** Lets the oldest thing take effect. */
-    void settleOne() {
+    public void settleOne() {
         outcomes.poll().run();
     }
 
-    int outcomesToCome() {
+    public int outcomesToCome() {
         return outcomes.size();
     }
 
-    void loseOutcome() {
+    public void loseOutcome() {
         outcomes.remove();
     }
 
-    void loseOutcomes() {
+    public void loseOutcomes() {
         outcomes.clear();
     }
 
-    void apply(Txn txn) {
+    public void apply(Txn txn) {
         database.apply(now(), txn);
         preparation.applied(txn.header().zxid());
     }
 
     /** A write that comes from elsewhere. */
-    void commit(WriteRequest request) {
+    public void commit(WriteRequest request) {
         apply(preparation.prepare(request, nextZxid(), millis));
     }
 
-    void expire(long sessionId) {
+    public void expire(long sessionId) {
         commit(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, List.of()));
     }
 

@@ -20,10 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One link to a {@link Server}, speaking frames and reading effects. */
-final class TestClient {
-    final Server server;
-    final LinkId link;
-    long sessionId;
+public final class TestClient {
+    public final Server server;
+    public final LinkId link;
+    public long sessionId;
     private int xid;
     private int seen;
 
@@ -35,16 +35,16 @@ final class TestClient {
 
     // --- handshake -----------------------------------------------------------------------------------------------
 
-    void connect(int timeoutMillis) {
+    public void connect(int timeoutMillis) {
         frame(new ConnectRequest(0, 0, timeoutMillis, 0, Bytes.wrap(new byte[16]), true, false).encode());
     }
 
-    void resume(long session) {
+    public void resume(long session) {
         frame(new ConnectRequest(0, 0, 10_000, session, SessionPassword.of(session), true, false).encode());
     }
 
     /** The answer to the handshake, which must have come. */
-    ConnectResponse connected() {
+    public ConnectResponse connected() {
         for (; seen < server.effects.size(); seen++) {
             if (server.effects.get(seen) instanceof Effect.SendConnectResponse sent
                     && sent.link().equals(link)) {
@@ -58,47 +58,47 @@ final class TestClient {
 
     // --- requests ------------------------------------------------------------------------------------------------
 
-    void frame(Bytes frame) {
+    public void frame(Bytes frame) {
         server.clientService.clientFrame(server.now(), link, frame);
     }
 
-    int send(Request request) {
+    public int send(Request request) {
         return send(request.opcode(), request.encode());
     }
 
-    int send(int opcode, Bytes body) {
+    public int send(int opcode, Bytes body) {
         send(++xid, opcode, body);
         return xid;
     }
 
-    void send(int withXid, int opcode, Bytes body) {
+    public void send(int withXid, int opcode, Bytes body) {
         frame(new ClientRequest(withXid, opcode, body).encode());
     }
 
-    int create(String path) {
+    public int create(String path) {
         return send(create(OpCode.CREATE, path, 0));
     }
 
-    static Request.Create create(int opcode, String path, int flags) {
+    public static Request.Create create(int opcode, String path, int flags) {
         return create(opcode, path, flags, Acl.OPEN);
     }
 
-    static Request.Create create(int opcode, String path, int flags, List<Acl> acl) {
+    public static Request.Create create(int opcode, String path, int flags, List<Acl> acl) {
         return new Request.Create(opcode, path, Bytes.utf8("x"), acl, flags, Request.Create.NO_TTL);
     }
 
-    static Request.SetData set(String path, int version) {
+    public static Request.SetData set(String path, int version) {
         return new Request.SetData(path, Bytes.utf8("new"), version);
     }
 
-    void auth(String scheme, String data) {
+    public void auth(String scheme, String data) {
         send(Reply.XID_AUTH, OpCode.AUTH, new Request.Auth(0, scheme, Bytes.utf8(data)).encode());
     }
 
     // --- what came back ------------------------------------------------------------------------------------------
 
     /** Replies and notifications since the last call, and "closed", "paused", "resumed"; in short form. */
-    List<String> heard() {
+    public List<String> heard() {
         List<String> heard = new ArrayList<>();
         for (; seen < server.effects.size(); seen++) {
             Effect effect = server.effects.get(seen);
@@ -117,7 +117,7 @@ final class TestClient {
     }
 
     /** The only reply since the last look, after everything passed on took effect. */
-    Reply answer(Request request) {
+    public Reply answer(Request request) {
         server.settle();
         seen = server.effects.size();
         send(request);
@@ -136,15 +136,15 @@ final class TestClient {
         return reply;
     }
 
-    int err(Request request) {
+    public int err(Request request) {
         return answer(request).err();
     }
 
-    Stat stat(String path) {
+    public Stat stat(String path) {
         return ((Response.StatOnly) answer(new Request.Exists(path, false)).body()).stat();
     }
 
-    static String text(Reply reply) {
+    public static String text(Reply reply) {
         if (reply.body() instanceof WatchEvent event) {
             String[] types = {"", "Created", "Deleted", "DataChanged", "ChildrenChanged"};
             return types[event.type()] + " " + event.path();

@@ -1,7 +1,7 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.request.AclChecks;
-import io.matriarch.core.request.OperatorAccess;
+import io.matriarch.core.request.acl.OperatorAccess;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.config.ClientTlsSettings;

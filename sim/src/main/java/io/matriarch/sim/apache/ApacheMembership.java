@@ -57,7 +57,7 @@ final class ApacheMembership {
     }
 
     /**
-     * Returns the membership for {@link io.matriarch.core.request.MembershipChange}, which validates a reconfig in the same order as
+     * Returns the membership for {@link io.matriarch.core.request.write.MembershipChange}, which validates a reconfig in the same order as
      * ZooKeeper.
      */
     Membership known() {

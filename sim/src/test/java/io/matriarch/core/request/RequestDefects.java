@@ -1,6 +1,10 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.request.connection.ClientConnection;
+import io.matriarch.core.request.connection.ClientConnections;
+import io.matriarch.core.request.flow.ConnectionOutput;
+import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.watch.WatchKind;
 import io.matriarch.core.watch.WatchTable;

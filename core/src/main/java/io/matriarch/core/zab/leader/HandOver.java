@@ -2,7 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.core.request.ClientService;
+import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;

@@ -1,7 +1,7 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.request.KeeperService;
+import io.matriarch.core.request.keeper.KeeperService;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;

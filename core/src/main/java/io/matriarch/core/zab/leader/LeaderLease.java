@@ -2,7 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.request.ClientService;
+import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.RoleExit;

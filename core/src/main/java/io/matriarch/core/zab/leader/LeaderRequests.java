@@ -1,8 +1,8 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.zab.role.StepClock;

@@ -7,7 +7,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.request.LegacyWriteCompatibility;
+import io.matriarch.core.request.write.LegacyWriteCompatibility;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.ObserverConfig;

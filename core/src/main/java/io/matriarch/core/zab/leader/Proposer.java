@@ -1,8 +1,8 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.request.LegacyWriteCompatibility;
-import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.request.write.LegacyWriteCompatibility;
+import io.matriarch.core.request.write.TxnPreparation;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.log.History;

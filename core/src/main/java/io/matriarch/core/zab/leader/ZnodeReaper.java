@@ -1,9 +1,9 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
-import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.log.History;

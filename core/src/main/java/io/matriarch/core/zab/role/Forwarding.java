@@ -1,10 +1,10 @@
 package io.matriarch.core.zab.role;
 
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.request.ClientService;
-import io.matriarch.core.request.LegacyWriteCompatibility;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.request.service.ClientService;
+import io.matriarch.core.request.write.LegacyWriteCompatibility;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;

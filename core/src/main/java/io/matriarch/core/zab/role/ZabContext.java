@@ -4,7 +4,7 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.QuorumVerifier;
-import io.matriarch.core.request.ClientService;
+import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.Standing;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.request.write.TxnPreparation;
 import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.ZabFixture;

@@ -1,0 +1,169 @@
+package io.matriarch.core.request.acl;
+
+import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.request.AclScheme;
+import io.matriarch.core.request.AclSchemes;
+import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Permission;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates ACLs, normalizes them when they are set, and redacts them when they are read (CLIENT-11). The schemes world and auth and the
+ * identity super are always available. All other schemes come from {@link AclSchemes}.
+ */
+public final class AccessControl {
+    static final String WORLD = "world";
+    static final String AUTH = "auth";
+    static final String DIGEST = "digest";
+    static final String IP = "ip";
+    static final String SUPER = "super";
+
+    private static final String ANYONE = "anyone";
+
+    private final AclChecks checks;
+    private final AclSchemes schemes;
+
+    AccessControl(AclChecks checks, AclSchemes schemes) {
+        this.checks = checks;
+        this.schemes = schemes;
+    }
+
+    /** Returns the evaluator for these settings. */
+    public static AccessControl of(ZnodeConfig config) {
+        return new AccessControl(config.aclChecks(), config.schemes());
+    }
+
+    /** Whether {@code acl} grants {@code permission} to a client with {@code identities} (CLIENT-11.2). */
+    public boolean permits(List<Acl> acl, int permission, List<Id> identities) {
+        if (checks == AclChecks.SKIPPED || acl == Acl.OPEN || acl.isEmpty() || isSuper(identities)) {
+            return true;
+        }
+        for (int i = 0; i < acl.size(); i++) {
+            Acl entry = acl.get(i);
+            if ((entry.perms() & permission) != 0 && matches(entry.id(), identities)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether {@code acl} grants READ to a client with {@code identities}. */
+    public boolean permitsReading(List<Acl> acl, List<Id> identities) {
+        return permits(acl, Permission.READ, identities);
+    }
+
+    /**
+     * Returns the ACL to store for the one that a client sent (CLIENT-11.3). Duplicates are removed, and "auth" is replaced by the client's
+     * identities.
+     *
+     * @return null if the ACL is invalid, which the client receives as INVALID_ACL. If the ACL exceeds {@code maxBytes}, the result is only a
+     *     part of it that also exceeds the limit, because a request of 1 MB could expand to gigabytes
+     */
+    public @Nullable List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities, long maxBytes) {
+        if (given == null || given.isEmpty()) {
+            return null;
+        }
+        if (given.equals(Acl.OPEN)) {
+            return Acl.OPEN;
+        }
+        List<Acl> fixed = new ArrayList<>(given.size());
+        long expandedBytes = 0;
+        for (Acl entry : new LinkedHashSet<>(given)) {
+            Id id = entry.id();
+            if (!AUTH.equals(id.scheme())) {
+                if (!isWellFormed(id)) {
+                    return null;
+                }
+                fixed.add(entry);
+            } else if (expandedBytes <= maxBytes) {
+                List<Acl> own = grantToOwn(entry.perms(), identities);
+                if (own.isEmpty()) {
+                    return null;
+                }
+                fixed.addAll(own);
+                expandedBytes += Acl.sizeOf(own) - Acl.sizeOf(List.of());
+            }
+        }
+        return fixed;
+    }
+
+    /** Returns the ACL without password hashes, for a client that has READ but not ADMIN permission (CLIENT-6.4). */
+    public static List<Acl> redacted(List<Acl> acl) {
+        List<Acl> shown = new ArrayList<>(acl.size());
+        for (Acl entry : acl) {
+            Id id = entry.id();
+            int colon = DIGEST.equals(id.scheme()) ? id.id().indexOf(':') : -1;
+            shown.add(
+                    colon < 0
+                            ? entry
+                            : new Acl(entry.perms(), new Id(DIGEST, id.id().substring(0, colon + 1) + "x")));
+        }
+        return shown;
+    }
+
+    /** Returns the identities for a whoAmI response, without password hashes. Compat: the id is empty if the scheme is unknown. */
+    public List<Id> shown(List<Id> identities) {
+        Set<Id> shown = new LinkedHashSet<>();
+        for (Id id : identities) {
+            AclScheme scheme = schemes.find(id.scheme());
+            shown.add(new Id(id.scheme(), scheme == null ? "" : scheme.userOf(id.id())));
+        }
+        return List.copyOf(shown);
+    }
+
+    private static boolean isSuper(List<Id> identities) {
+        for (int i = 0; i < identities.size(); i++) {
+            if (SUPER.equals(identities.get(i).scheme())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean matches(Id entry, List<Id> identities) {
+        if (WORLD.equals(entry.scheme())) {
+            return ANYONE.equals(entry.id());
+        }
+        AclScheme scheme = schemes.find(entry.scheme());
+        if (scheme == null || entry.id() == null) {
+            return false;
+        }
+        for (int i = 0; i < identities.size(); i++) {
+            Id identity = identities.get(i);
+            if (entry.scheme().equals(identity.scheme())
+                    && identity.id() != null
+                    && scheme.matches(entry.id(), identity.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isWellFormed(Id id) {
+        if (id.scheme() == null || id.id() == null) {
+            return false;
+        }
+        if (WORLD.equals(id.scheme())) {
+            return id.id().equals(ANYONE);
+        }
+        AclScheme scheme = schemes.find(id.scheme());
+        return scheme != null && scheme.isWellFormed(id.id());
+    }
+
+    private List<Acl> grantToOwn(int perms, List<Id> identities) {
+        List<Acl> own = new ArrayList<>();
+        for (Id identity : identities) {
+            AclScheme scheme = schemes.find(identity.scheme());
+            if (scheme != null && scheme.isAuthenticated()) {
+                own.add(new Acl(perms, identity));
+            }
+        }
+        return own;
+    }
+}

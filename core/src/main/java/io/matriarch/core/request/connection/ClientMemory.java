@@ -1,0 +1,232 @@
+package io.matriarch.core.request.connection;
+
+import io.matriarch.core.database.Database;
+import io.matriarch.core.database.Reservation;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.request.WorkBudget;
+import io.matriarch.core.request.connection.RefusalLog.Cause;
+import io.matriarch.core.request.flow.OutputMemory;
+import io.matriarch.core.request.flow.OutputQueue;
+import io.matriarch.core.request.flow.SendWindow;
+import io.matriarch.core.request.flow.UnreadOutput;
+import io.matriarch.core.watch.WatchTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * Chooses the clients that pay when output or watches reach their limit (ADR 14).
+ *
+ * <p>Deviation: ZooKeeper has no such limits, and runs out of memory. Rejecting new watches instead would let one client deny them to all
+ * others, and a client does not notice a rejected setWatches.
+ */
+public final class ClientMemory {
+    /** The interval of scans while memory is scarce. */
+    private static final int SCAN_MILLIS = 100;
+
+    /** A slow reader is closed before a fast one that holds up to this many times as much, which will soon be free. */
+    private static final int SLOW_WEIGHT = 16;
+
+    /** A client that is still reading is closed only for a response that is this many times smaller than what it holds. */
+    private static final int SMALLER_FACTOR = 8;
+
+    /** The stall that a client is allowed if closing its connection would end its session. */
+    private static final int WATCHER_STALL_MILLIS = 2500;
+
+    private final Database database;
+    private final ClientConnections connections;
+    private final WatchTable watches;
+    private final SendWindow window;
+    private final OutputMemory output;
+    private final Evictions evictions;
+    private long nextScanNanos = Long.MAX_VALUE;
+
+    private record Holder(ClientConnection link, long bytes) {}
+
+    public ClientMemory(
+            Database database,
+            ClientConnections connections,
+            WatchTable watches,
+            SendWindow window,
+            Evictions evictions) {
+        this.database = database;
+        this.connections = connections;
+        this.watches = watches;
+        this.window = window;
+        this.output = window.memory();
+        this.evictions = evictions;
+        window.setOverflowListener(this::limitOutput);
+    }
+
+    /** Closes connections until the rest are within the limits. Takes constant time if they are. Ends every step that serves a client. */
+    public void enforce(Now now) {
+        window.releaseViews();
+        if (output.usedBytes() > output.limitBytes()) {
+            limitOutput();
+        }
+        evictions.complete(now);
+        limitWatches(now);
+        database.memory().ledger().setOpenOutputBytes(output.usedBytes());
+        if (nextScanNanos == Long.MAX_VALUE
+                && (window.isScarce() || !window.waiting().isEmpty())) {
+            nextScanNanos = now.plusMillis(SCAN_MILLIS);
+        }
+    }
+
+    /** Returns the time of the next {@link #scan} if memory is scarce, and otherwise Long.MAX_VALUE. */
+    public long deadlineNanos() {
+        return nextScanNanos;
+    }
+
+    /** Finds the slow readers, and records which watches were accepted while there was room. */
+    public void scan(Now now) {
+        nextScanNanos = Long.MAX_VALUE;
+        output.refresh();
+        boolean hasRoom = !database.memory().ledger().watches().isTight();
+        for (ClientConnection link : connections.all()) {
+            link.output().unread().scan(now);
+            connections.noteClaim(link);
+            if (hasRoom) {
+                link.watchClaim().accept(connections.stateBytes(link));
+            }
+        }
+        window.waiting().scan(now);
+    }
+
+    // --- output --------------------------------------------------------------------------------------------------
+
+    private void limitOutput() {
+        output.refresh();
+        if (output.usedBytes() <= output.limitBytes()) {
+            return;
+        }
+        List<Holder> holders =
+                holders(link -> link.output().responseBytes() + link.output().unsentEventBytes());
+        holders.sort(Comparator.comparingLong(
+                each -> -each.bytes * (each.link.output().unread().isSlowReader() ? SLOW_WEIGHT : 1)));
+        long limitBytes = output.limitBytes();
+        // Free a little more than necessary, so that a burst does not sort the connections for each event.
+        for (int i = 0; i < holders.size() && output.usedBytes() > limitBytes - limitBytes / 32; i++) {
+            evict(holders.get(i), "all clients together exceed");
+        }
+    }
+
+    /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
+    public boolean makeRoom(Now now) {
+        OutputQueue.Waiter waiter = window.waiting().overdue(now);
+        long missingBytes =
+                waiter == null ? 0 : output.missingBytes(waiter.cost().heapBytes());
+        if (missingBytes <= 0) {
+            return false;
+        }
+        List<Holder> holders =
+                holders(link -> mustYield(now, link, waiter) ? link.output().responseBytes() : 0);
+        if (holders.stream().mapToLong(Holder::bytes).sum() < missingBytes) {
+            return false;
+        }
+        // Among holders of a similar size, the one that began last loses least. The oldest can then finish.
+        holders.sort(Comparator.<Holder>comparingInt(each -> Long.numberOfLeadingZeros(each.bytes) / 2)
+                .thenComparingLong(each -> each.link.output().unread().awaitedMillis(now)));
+        for (int i = 0; i < holders.size() && output.missingBytes(waiter.cost().heapBytes()) > 0; i++) {
+            evict(holders.get(i), "other clients wait because of");
+        }
+        evictions.complete(now);
+        return true;
+    }
+
+    /** Handles a connection that the host closes because of one of its own limits. */
+    public void closedByHost(Now now, LinkId id) {
+        ClientConnection link = connections.get(id);
+        if (link != null) {
+            evictions.closedByHost(now, link);
+        }
+    }
+
+    /** Records that a client reads nothing. */
+    public void stalled(Now now, Event.ClientStalled report) {
+        ClientConnection link = connections.get(report.link());
+        if (link != null && (report.millis() >= WATCHER_STALL_MILLIS || !evictions.couldMissEvents(link))) {
+
+            link.output().unread().stalled(now);
+        }
+    }
+
+    /** Clients on a slow network wait for each other, because closing one would only make it read the same response again. */
+    private static boolean mustYield(Now now, ClientConnection link, OutputQueue.Waiter waiter) {
+        UnreadOutput unread = link.output().unread();
+        if (!unread.isBehind(now)) {
+            return false;
+        }
+        return unread.isStalled(now)
+                || unread.awaitedMillis(now) > link.timeoutMillis() * 2L / 3
+                || (waiter.blockedMillis(now) >= UnreadOutput.SLOW_MILLIS
+                        && link.output().responseBytes()
+                                >= SMALLER_FACTOR * waiter.cost().heapBytes());
+    }
+
+    private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {
+        List<Holder> holders = new ArrayList<>();
+        for (ClientConnection link : connections.all()) {
+            long bytes = bytesOf.applyAsLong(link);
+            if (bytes > 0) {
+                holders.add(new Holder(link, bytes));
+            }
+        }
+        return holders;
+    }
+
+    private void evict(Holder holder, String consequence) {
+        String what = holder.link.output().unsentEventBytes() > holder.bytes / 2 ? "watch events" : "responses";
+        evictions.begin(
+                holder.link,
+                Cause.UNREAD_OUTPUT,
+                "its unread " + what + " use " + holder.bytes + " bytes of heap, and " + consequence + " the limit of "
+                        + output.limitBytes() + " bytes for unread output");
+    }
+
+    // --- watches -------------------------------------------------------------------------------------------------
+
+    private void limitWatches(Now now) {
+        Reservation reservation = database.memory().ledger().watches();
+        while (!reservation.use(watches.heapBytes() + connections.identityBytes())) {
+            if (watches.hasRemovals()) {
+                // Closed connections must not cause an open one to be closed.
+                watches.continueRemovals(WorkBudget.DEFAULT.units());
+                continue;
+            }
+            ClientConnection link = connections.all().stream()
+                    .max(Comparator.comparingLong(this::blame))
+                    .orElseThrow();
+            long deservedBytes = database.tree().heapBytes() / (link.isRestoringWatches() ? 1 : 8);
+            if (reservation.usedBytes() > deservedBytes || !reservation.overdraw()) {
+                long bytes = connections.stateBytes(link);
+                evictions.begin(
+                        link,
+                        Cause.WATCHES,
+                        "its watches and identities use " + bytes
+                                + " bytes of heap, and all clients together exceed the limit of "
+                                + reservation.reservedBytes() + " bytes for watches");
+                evictions.complete(now);
+                connections.claims().ended(link.sessionId());
+            }
+        }
+        if (!watches.hasRemovals() && connections.claims().takeEnded()) {
+            reservation.releaseAbove(connections.claims().totalBytes());
+        }
+    }
+
+    /** The watches that were added after room became scarce. Earlier ones count only if they, and not the tree, have filled the heap. */
+    private long blame(ClientConnection link) {
+        long bytes = connections.stateBytes(link);
+        long limitBytes = database.memory().ledger().watches().reservedBytes();
+        if (bytes == 0) {
+            return Long.MIN_VALUE;
+        }
+        return limitBytes > database.tree().heapBytes()
+                ? bytes
+                : link.watchClaim().excessOf(bytes);
+    }
+}

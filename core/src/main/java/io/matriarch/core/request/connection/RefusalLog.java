@@ -1,0 +1,108 @@
+package io.matriarch.core.request.connection;
+
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.read.ReadWork;
+import io.matriarch.wire.client.KeeperRequest;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Logs why clients are refused, which the protocol does not tell them. Clients retry without a pause, so the lines are rate-limited. */
+public final class RefusalLog {
+    private static final int INTERVAL_MILLIS = 60_000;
+    private static final int LINES_PER_CAUSE = 5;
+    private static final int LINES_PER_LIMIT = 100;
+    private static final int MAX_PATH_CHARS = 200;
+
+    /** A cause has its own rate limit, so that a frequent one does not hide the others. */
+    public enum Cause {
+        AHEAD(
+                "the client can use a server that has caught up; if the data was deleted or rolled back, restart the client"),
+        NO_QUORUM("start more servers"),
+        EXPIRED("the client must open a new session"),
+        WRONG_PASSWORD("the client must open a new session"),
+        MALFORMED("check that the client uses ZooKeeper's protocol"),
+        KEEPER_FRAMING("remove that setting from the <zookeeper> section of the ClickHouse configuration"),
+        LOCAL_SESSIONS("close unused sessions, or increase the heap"),
+        LARGE_REQUEST("increase that setting, or send fewer large requests at a time"),
+        OTHER_ENSEMBLE("check its connect string and ensembleAuthName"),
+        AUTHENTICATION("check its scheme and credentials"),
+        IDENTITIES("use fewer identities on each connection"),
+        LARGE_RESPONSE("read less at a time, delete znodes with deleteall, or raise -Xmx"),
+        UNREAD_OUTPUT("Check that client and its network, or raise -Xmx"),
+        WATCHES("Use fewer watches, or raise -Xmx");
+
+        private final String advice;
+
+        Cause(String advice) {
+            this.advice = advice;
+        }
+
+        /** Whether a healthy ensemble also refuses healthy clients for this cause. */
+        private boolean isOrdinary() {
+            return this == AHEAD || this == EXPIRED;
+        }
+    }
+
+    private record Interval(long startNanos, List<String> logged) {}
+
+    private final EffectSink out;
+    private final Map<Cause, Interval> intervals = new EnumMap<>(Cause.class);
+
+    RefusalLog(EffectSink out) {
+        this.out = out;
+    }
+
+    void refused(Now now, String address, Cause cause, String reason) {
+        log(now, cause, "refused the client at " + address + ": " + reason + "; " + cause.advice, LINES_PER_CAUSE);
+    }
+
+    /** Logs a read that fails because its response would exceed {@code limitBytes}. */
+    public void tooLarge(Now now, QueuedRequest read, long limitBytes) {
+        String path = read.request() instanceof Request.GetChildren list ? " " + list.path() : "";
+        log(
+                now,
+                Cause.LARGE_RESPONSE,
+                "Rejecting " + OpCode.name(read.opcode()) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
+                        + " of " + describe(read.link()) + " with BadArguments: it exceeds the limit of " + limitBytes
+                        + " bytes for one response"
+                        + (KeeperRequest.isExtension(read.request())
+                                ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
+                                : "")
+                        + "; " + Cause.LARGE_RESPONSE.advice,
+                LINES_PER_LIMIT);
+    }
+
+    /** Logs a connection that is closed to free memory. */
+    void evicted(Now now, ClientConnection link, Cause cause, String reason) {
+        log(
+                now,
+                cause,
+                "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + ".",
+                LINES_PER_LIMIT);
+    }
+
+    private static String describe(ClientConnection link) {
+        return "session 0x" + Long.toHexString(link.sessionId()) + " at " + link.address();
+    }
+
+    private void log(Now now, Cause cause, String text, int maxLines) {
+        Interval interval = intervals.get(cause);
+        if (interval == null || now.millisSince(interval.startNanos()) >= INTERVAL_MILLIS) {
+            interval = new Interval(now.nanos(), new ArrayList<>());
+            intervals.put(cause, interval);
+        }
+        if (interval.logged().size() < maxLines && !interval.logged().contains(text)) {
+            interval.logged().add(text);
+            out.trace(
+                    cause.isOrdinary()
+                            ? new TraceEvent.Notice(TraceEvent.Topic.SESSION, text)
+                            : new TraceEvent.Warning(TraceEvent.Topic.SESSION, text));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.matriarch.core.request.flow;
+
+import io.matriarch.core.port.LinkId;
+import io.matriarch.wire.client.Reply;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/** The output of one connection. It owns the queue of replies and events that the {@link SendWindow} has not passed to the host yet. */
+public final class ConnectionOutput {
+    /** Shared and always empty. A server may have many connections, and most never queue anything. */
+    private static final ArrayDeque<Unsent> NOTHING = new ArrayDeque<>(0);
+
+    private final LinkId id;
+    private final UnreadOutput unread = new UnreadOutput();
+    private final OutputMemory.Charge charge = new OutputMemory.Charge();
+    private final OutputQueue.Place place = new OutputQueue.Place();
+    private final ConnectionTurns.Work work = new ConnectionTurns.Work();
+
+    private ArrayDeque<Unsent> unsent = NOTHING;
+    private long unsentEventBytes;
+    private boolean isEvicted;
+
+    public ConnectionOutput(LinkId id) {
+        this.id = id;
+    }
+
+    public LinkId id() {
+        return id;
+    }
+
+    public UnreadOutput unread() {
+        return unread;
+    }
+
+    OutputMemory.Charge charge() {
+        return charge;
+    }
+
+    OutputQueue.Place place() {
+        return place;
+    }
+
+    ConnectionTurns.Work work() {
+        return work;
+    }
+
+    public boolean hasUnsent() {
+        return !unsent.isEmpty();
+    }
+
+    /** The size of the queued watch events. */
+    public long unsentEventBytes() {
+        return unsentEventBytes;
+    }
+
+    /** Whether the next output waits for memory or views that other clients hold. */
+    public boolean isWaitingForOthers() {
+        return place.isTaken();
+    }
+
+    /** Whether the output was discarded. The connection gets nothing more, and is closed at the end of the step. */
+    public boolean isEvicted() {
+        return isEvicted;
+    }
+
+    /** Whether new output could not be sent now. */
+    public boolean isBlocked() {
+        return hasUnsent() || isWaitingForOthers() || isEvicted;
+    }
+
+    /** Discards the output to free its memory. */
+    public void evict(SendWindow window) {
+        isEvicted = true;
+        window.drop(this);
+    }
+
+    void queue(Unsent last) {
+        if (unsent == NOTHING) {
+            unsent = new ArrayDeque<>(2);
+        }
+        unsent.add(last);
+    }
+
+    void queueEvent(EventLog log, Reply event) {
+        EventLog.Run started = log.add(unsent.peekLast(), event);
+        if (started != null) {
+            queue(started);
+        }
+        unsentEventBytes += ReplySize.of(event);
+    }
+
+    @Nullable
+    Unsent first() {
+        return unsent.peek();
+    }
+
+    /** Removes the head of the queue, which must be a reply. */
+    UnsentReply removeReply() {
+        return (UnsentReply) unsent.remove();
+    }
+
+    /** Removes the head of the queue, which must be an event. */
+    Reply removeEvent(EventLog log) {
+        EventLog.Run run = (EventLog.Run) unsent.element();
+        Reply event = log.remove(run);
+        unsentEventBytes -= ReplySize.of(event);
+        if (run.isEmpty()) {
+            unsent.remove();
+        }
+        return event;
+    }
+
+    /** The heap that the unsent and unread responses hold, with their part of what they share. */
+    public long responseBytes() {
+        long bytes = charge.bytes() + unread.shareBytes();
+        for (Unsent each : unsent) {
+            bytes += each instanceof UnsentReply reply ? SharedBuffers.shareBytes(reply.pins()) : 0;
+        }
+        return bytes;
+    }
+
+    /** Releases the memory of an empty queue. */
+    public void trim() {
+        if (unsent.isEmpty()) {
+            unsent = NOTHING;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.matriarch.core.request.read;
+
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
+
+/**
+ * Implements linearizable reads on any server (CLIENT-16). Each read waits for an internal sync whose reply is not sent to the client. A
+ * client enables them per connection by authenticating with a pseudo-scheme, which every client library supports. A server can also enable
+ * them for all connections.
+ */
+public final class LinearizableReads {
+    /** The pseudo-scheme of the auth request that enables linearizable reads. */
+    private static final String SCHEME = "matriarch";
+
+    private static final Bytes OPTION = Bytes.utf8("reads=linearizable");
+
+    /** The sync that is forwarded to the leader. */
+    public static final Request.Sync SYNC = new Request.Sync("/");
+
+    public static final Bytes SYNC_BODY = SYNC.encode();
+
+    private boolean isEnabled;
+
+    /** Creates the state of one connection. */
+    public LinearizableReads(boolean isEnabledForAll) {
+        this.isEnabled = isEnabledForAll;
+    }
+
+    /** Enables linearizable reads if {@code auth} requests them, and returns whether it does. */
+    public boolean enableIfRequested(Request.Auth auth) {
+        boolean isRequested = SCHEME.equals(auth.scheme()) && OPTION.equals(auth.auth());
+        isEnabled |= isRequested;
+        return isRequested;
+    }
+
+    /** Whether a sync must precede a read with this opcode. */
+    public boolean needsSync(int opcode) {
+        return isEnabled && isLookup(opcode);
+    }
+
+    private static boolean isLookup(int opcode) {
+        return switch (opcode) {
+            case OpCode.EXISTS, OpCode.GET_DATA, OpCode.GET_ACL, OpCode.GET_CHILDREN, OpCode.GET_CHILDREN2 -> true;
+            case OpCode.MULTI_READ, OpCode.GET_EPHEMERALS, OpCode.GET_ALL_CHILDREN_NUMBER -> true;
+            case OpCode.FILTERED_LIST, OpCode.LIST_WITH_DATA, OpCode.LIST_RECURSIVE -> true;
+            case OpCode.CHECK, OpCode.CHECK_NOT_EXISTS, OpCode.CHECK_STAT -> true;
+            default -> false;
+        };
+    }
+}

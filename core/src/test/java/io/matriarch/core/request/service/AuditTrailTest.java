@@ -1,0 +1,124 @@
+package io.matriarch.core.request.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.AuditedChange;
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.request.Server;
+import io.matriarch.core.request.TestClient;
+import io.matriarch.core.request.WriteRequest;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which changes a server tells of, and whose they are (SURFACE-7). */
+class AuditTrailTest {
+    private static final int EPHEMERAL = 1;
+    private static final int SEQUENTIAL = 2;
+
+    private final Server server = new Server(Server.CONFIG.withAudit(true));
+
+    @BeforeEach
+    void serve() {
+        server.clientService.serve(server.now(), server);
+    }
+
+    /** Operation, path and outcome of what was told so far. */
+    private List<String> told() {
+        List<String> told = new ArrayList<>();
+        for (AuditedChange change : changes()) {
+            told.add(change.opcode() + " " + change.path() + (change.isDone() ? "" : " failed"));
+        }
+        return told;
+    }
+
+    private List<AuditedChange> changes() {
+        return server.effects.stream()
+                .filter(Effect.Audit.class::isInstance)
+                .map(effect -> ((Effect.Audit) effect).change())
+                .toList();
+    }
+
+    @Test
+    void successAndFailure_areToldWithTheirPaths() {
+        TestClient client = server.connected();
+        client.create("/a");
+        client.create("/a");
+        client.send(TestClient.create(OpCode.CREATE2, "/a/s-", SEQUENTIAL));
+        client.send(TestClient.set("/none", -1));
+        client.send(new Request.Delete("/a/s-0000000000", -1));
+        client.send(new Request.Sync("/a"));
+        client.send(new Request.Exists("/a", false));
+        server.settle();
+        assertThat(told())
+                .containsExactly("1 /a", "1 /a failed", "15 /a/s-0000000000", "5 /none failed", "2 /a/s-0000000000");
+        assertThat(changes().get(2).createMode()).isEqualTo(SEQUENTIAL);
+    }
+
+    @Test
+    void multi_isToldByItsPartsOrAsOneFailure() {
+        TestClient client = server.connected();
+        Request.Create create = TestClient.create(OpCode.CREATE, "/a", 0);
+        client.send(new Request.Multi(List.of(create, new Request.Check("/a", 0), TestClient.set("/a", 0))));
+        client.send(new Request.Multi(List.of(TestClient.set("/a", -1), create)));
+        server.settle();
+        assertThat(told()).containsExactly("1 /a", "5 /a", "14 null failed");
+    }
+
+    @Test
+    void identities_areThoseOfTheTimeOfTheRequest() {
+        TestClient client = server.connected();
+        client.create("/a");
+        client.auth("digest", "ann:secret");
+        client.create("/b");
+        server.settle();
+        assertThat(changes().get(0).client().identities()).containsExactly(new Id("ip", "10.0.0.1"));
+        assertThat(changes().get(1).client().identities())
+                .extracting(Id::scheme)
+                .containsExactly("ip", "digest");
+    }
+
+    /** Hanging up hides nothing. */
+    @Test
+    void write_isToldThoughItsClientIsGone() {
+        TestClient client = server.connected();
+        client.create("/a");
+        server.clientService.linkDown(server.now(), client.link);
+        server.settle();
+        assertThat(told()).containsExactly("1 /a");
+        assertThat(changes().get(0).client().address()).isEqualTo("10.0.0.1");
+    }
+
+    @Test
+    void ephemeralZnodes_areToldWithTheEndOfTheirSession() {
+        TestClient client = server.connected();
+        client.send(TestClient.create(OpCode.CREATE, "/e", EPHEMERAL));
+        server.settle();
+        server.expire(client.sessionId);
+        assertThat(told()).containsExactly("1 /e", "-11 /e");
+        assertThat(changes().get(1).client()).isNull();
+        assertThat(changes().get(1).sessionId()).isEqualTo(client.sessionId);
+    }
+
+    /** What another server passed on is that one's to tell. */
+    @Test
+    void writesThroughOtherServers_areNotTold() {
+        TestClient client = server.connected();
+        Bytes body = TestClient.create(OpCode.CREATE, "/other", 0).encode();
+        server.commit(new WriteRequest(client.sessionId, 77, OpCode.CREATE, body, List.of()));
+        assertThat(told()).isEmpty();
+    }
+
+    @Test
+    void nothing_isToldUnlessItIsWanted() {
+        Server other = Server.serving();
+        other.connected().create("/a");
+        other.settle();
+        assertThat(other.effects).noneMatch(Effect.Audit.class::isInstance);
+    }
+}
