@@ -94,6 +94,7 @@ public final class AccessControl {
     }
 
     /** Returns the ACL without password hashes, for a client that has READ but not ADMIN permission (CLIENT-6.4). */
+    @SuppressWarnings("NullAway") // predates the check
     public static List<Acl> redacted(List<Acl> acl) {
         List<Acl> shown = new ArrayList<>(acl.size());
         for (Acl entry : acl) {
@@ -126,6 +127,7 @@ public final class AccessControl {
         return false;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private boolean matches(Id entry, List<Id> identities) {
         if (WORLD.equals(entry.scheme())) {
             return ANYONE.equals(entry.id());

@@ -115,6 +115,7 @@ public final class ClientMemory {
     }
 
     /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
+    @SuppressWarnings("NullAway") // predates the check
     public boolean makeRoom(Now now) {
         OutputQueue.Waiter waiter = window.waiting().overdue(now);
         long missingBytes =

@@ -87,6 +87,7 @@ public final class Evictions {
         return deadlineNanos;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     public void tick(Now now) {
         if (!now.isAtOrAfter(deadlineNanos)) {
             return;

@@ -15,6 +15,7 @@ public final class ServingState {
     private boolean isEndSeen;
 
     /** Returns the upstream for forwarded requests. Valid only while there is a quorum. */
+    @SuppressWarnings("NullAway") // predates the check
     public Upstream upstream() {
         return upstream;
     }

@@ -100,6 +100,7 @@ final class EventLog {
         return event;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private static long heapBytesOf(Reply event) {
         return EVENT_BYTES + HeapEstimate.ofString(((WatchEvent) event.body()).path());
     }

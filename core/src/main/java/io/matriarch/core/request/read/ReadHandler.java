@@ -146,6 +146,7 @@ public final class ReadHandler {
         return isReadable(node) ? ErrorCode.OK : ErrorCode.NO_AUTH;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private Outcome exists(Request.Exists request) {
         String path = request.path();
         if (path.indexOf('\0') >= 0) {
@@ -159,6 +160,7 @@ public final class ReadHandler {
         return refused == ErrorCode.OK ? done(new Response.StatOnly(node.stat())) : failed(refused);
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private Outcome getData(String path, boolean watch) {
         Znode node = tree.find(path);
         int refused = whyNotReadable(node);
@@ -171,6 +173,7 @@ public final class ReadHandler {
         return done(new Response.Data(node.data(), node.stat()));
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private Outcome getChildren(Request.GetChildren request, boolean watch) {
         Znode node = tree.find(request.path());
         int refused = whyNotReadable(node);
@@ -255,6 +258,7 @@ public final class ReadHandler {
                 : failed(ErrorCode.NO_AUTH);
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private Outcome getAllChildrenNumber(String path) {
         Znode node = tree.find(path);
         int refused = whyNotReadable(node);

@@ -101,6 +101,7 @@ final class AuditTrail implements TreeListener {
         return write;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void report(QueuedRequest write, Txn txn, TxnResult result) {
         if (!(txn.body() instanceof MultiTxn multi)) {
             boolean isDone = result.err() == ErrorCode.OK;

@@ -78,7 +78,7 @@ final class RequestForwarder {
      * Whether the request creates an ephemeral znode and therefore needs a global session (ZAB-12). Compat: only create, create2 and multi
      * count.
      */
-    private static boolean createsEphemeral(Request request) {
+    private static boolean createsEphemeral(@Nullable Request request) {
         if (request instanceof Request.Multi multi) {
             return multi.ops().stream().anyMatch(RequestForwarder::createsEphemeral);
         } else if (request instanceof KeeperRequest.CreateIfNotExists create) {

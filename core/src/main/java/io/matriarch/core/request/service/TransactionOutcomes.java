@@ -78,6 +78,7 @@ final class TransactionOutcomes {
     }
 
     /** Handles a closeSession. A client that requested it gets a reply. Otherwise the connection is closed without one. */
+    @SuppressWarnings("NullAway") // predates the check
     private @Nullable ClientConnection closed(Now now, Txn txn, TxnResult result) {
         long sessionId = txn.header().clientId();
         orphans.forget(sessionId);

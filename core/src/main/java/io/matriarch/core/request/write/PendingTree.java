@@ -80,6 +80,7 @@ final class PendingTree {
     }
 
     /** Returns the children that {@code parent}, which is not the root, will have. */
+    @SuppressWarnings("NullAway") // predates the check
     List<PendingNode> children(PendingNode parent) {
         if (parent.childCount == 0) {
             return List.of();
@@ -117,6 +118,7 @@ final class PendingTree {
         return changedByParent;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void index(PendingNode node) {
         String parent = node.path.substring(0, node.path.lastIndexOf('/'));
         changedByParent.computeIfAbsent(parent, path -> new LinkedHashSet<>()).add(node.path);
@@ -224,6 +226,7 @@ final class PendingTree {
     }
 
     /** Drops the changes up to {@code zxid}, which the tree has now applied. */
+    @SuppressWarnings("NullAway") // predates the check
     void applied(Zxid zxid) {
         while (!kept.isEmpty() && kept.peek().zxid <= zxid.value()) {
             PendingNode node = kept.poll();
@@ -274,6 +277,7 @@ final class PendingTree {
         siblings.flush();
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void deleteChanged(String path, long sessionId, long zxid, Consumer<String> deleted) {
         PendingNode node = changed.get(path);
         if (node.exists && node.ephemeralOwner == sessionId) {

@@ -247,6 +247,7 @@ public final class TxnPreparation {
     }
 
     /** Prepares a reconfig. The permission is checked last (CLIENT-15). By default only the super user may write the config znode. */
+    @SuppressWarnings("NullAway") // predates the check
     private TxnBody reconfig(Request.Reconfig request, Call call) {
         MembershipChange.Outcome outcome = membership.of(request, call.zxid());
         Configuration next = outcome.next();
@@ -269,6 +270,7 @@ public final class TxnPreparation {
      * Prepares a multi atomically. After a failure, earlier parts keep their bodies and later parts get error -2 (ZAB-6.3). Preparation
      * stops once the size limit is exceeded, because the auth scheme can make the parts many times larger than the request.
      */
+    @SuppressWarnings("NullAway") // predates the check
     private TxnBody multi(Request.Multi multi, Call call) {
         List<SubTxn> parts = new ArrayList<>(multi.ops().size());
         boolean hasFailed = false;

@@ -250,6 +250,7 @@ final class ZnodeChanges {
         pending.put(node.deleted(zxid));
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private TxnBody setData(Request.SetData request, Call call) {
         int refused = whyNotChange(request.path(), Permission.WRITE, call);
         if (refused != ErrorCode.OK) {
@@ -269,6 +270,7 @@ final class ZnodeChanges {
         return new SetDataTxn(request.path(), request.data(), after.version);
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private TxnBody setAcl(Request.SetAcl request, Call call) {
         if (!ZnodePath.isValid(request.path())) {
             return failed(ErrorCode.BAD_ARGUMENTS);
@@ -293,6 +295,7 @@ final class ZnodeChanges {
         return new SetAclTxn(request.path(), acl, after.aversion);
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private TxnBody check(Request.Check request, Call call) {
         int refused = whyNotChange(request.path(), Permission.READ, call);
         if (refused != ErrorCode.OK) {
