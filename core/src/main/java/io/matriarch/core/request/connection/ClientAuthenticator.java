@@ -38,18 +38,6 @@ public final class ClientAuthenticator {
     private final EffectSink out;
     private final ClientOutput output;
 
-    /** The progress of authentication on one connection. */
-    static final class Exchange {
-        /** The request that the host is verifying. */
-        private @Nullable QueuedRequest pending;
-
-        private int unsupportedSaslRequests;
-
-        boolean isPending() {
-            return pending != null;
-        }
-    }
-
     public ClientAuthenticator(
             AuthenticationRules rules, ClientConnections connections, EffectSink out, ClientOutput output) {
         this.rules = rules;
@@ -100,7 +88,7 @@ public final class ClientAuthenticator {
                 connections.close(request.link(), "null SASL token");
             } else if (rules.verifiedByHost().contains(AuthenticationRules.SASL)) {
                 askHost(request, AuthenticationRules.SASL, sasl.token());
-            } else if (++request.link().authentication().unsupportedSaslRequests > MAX_UNSUPPORTED_SASL_REQUESTS) {
+            } else if (request.link().traffic().countUnsupportedSasl() > MAX_UNSUPPORTED_SASL_REQUESTS) {
                 connections.close(request.link(), "too many SASL requests, and SASL is not enabled on this server");
             } else {
                 accept(now, request, null, List.of());
@@ -143,17 +131,16 @@ public final class ClientAuthenticator {
     }
 
     private void askHost(QueuedRequest request, String scheme, @Nullable Bytes proof) {
-        request.link().authentication().pending = request;
+        request.link().requests().beginVerification(request);
         out.emit(new Effect.JudgeProof(request.link().id(), scheme, proof));
     }
 
     /** Handles the result of the host's verification for {@code link}. */
     public void judged(Now now, ClientConnection link, Event.ProofJudged judged) {
-        QueuedRequest request = link.authentication().pending;
+        QueuedRequest request = link.requests().endVerification();
         if (request == null) {
             return;
         }
-        link.authentication().pending = null;
         if (judged.isAccepted()) {
             accept(now, request, judged.answer(), judged.gained());
         } else {

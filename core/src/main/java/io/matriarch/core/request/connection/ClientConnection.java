@@ -14,10 +14,13 @@ import io.matriarch.core.request.read.ReadWork;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.SessionPassword;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client connection. It owns only its life cycle: the phase and the terms of its session. All other state is in parts, each of which is
  * private to the class that decides about it. The connection carries the parts so that a request finds them without a lookup.
+ *
+ * <p>The host's estimate of the heap use of a connection includes these objects. Measure it again when adding a part.
  */
 public final class ClientConnection {
     private enum Phase {
@@ -45,11 +48,11 @@ public final class ClientConnection {
     private final ConnectionTimeouts.Timers timers;
     private final LinearizableReads linearizableReads;
     private final ReadWork.Sequence readSequence = new ReadWork.Sequence();
-    private final PendingSetWatches pendingSetWatches = new PendingSetWatches();
-    private final KeeperClientDetector keeperDetector = new KeeperClientDetector();
-    private final ClientAuthenticator.Exchange authentication = new ClientAuthenticator.Exchange();
-    private final WatchClaims.Claim watchClaim = new WatchClaims.Claim();
-    private final WriterReports.LastReport writerReport = new WriterReports.LastReport();
+
+    // Created on first use, because many connections never need them.
+    private @Nullable KeeperClientDetector keeperDetector;
+    private WatchClaims.@Nullable Claim watchClaim;
+    private WriterReports.@Nullable LastReport writerReport;
 
     private Phase phase = Phase.CONNECTING;
     private long sessionId;
@@ -178,14 +181,9 @@ public final class ClientConnection {
         return output.isBlocked() || requests.hasPostponedReads();
     }
 
-    /** Whether further requests must wait for the verification of credentials or for a setWatches. */
-    public boolean isBusy() {
-        return authentication.isPending() || pendingSetWatches.isInProgress();
-    }
-
     /** Whether the current or last request is a setWatches. */
     boolean isRestoringWatches() {
-        return pendingSetWatches.isInProgress() || traffic.wasLastSetWatches();
+        return requests.hasSetWatchesInProgress() || traffic.wasLastSetWatches();
     }
 
     ClientStats.Link stats() {
@@ -230,23 +228,24 @@ public final class ClientConnection {
         return readSequence;
     }
 
-    public PendingSetWatches pendingSetWatches() {
-        return pendingSetWatches;
-    }
-
     public KeeperClientDetector keeperDetector() {
+        if (keeperDetector == null) {
+            keeperDetector = new KeeperClientDetector();
+        }
         return keeperDetector;
     }
 
-    ClientAuthenticator.Exchange authentication() {
-        return authentication;
-    }
-
     WatchClaims.Claim watchClaim() {
+        if (watchClaim == null) {
+            watchClaim = new WatchClaims.Claim();
+        }
         return watchClaim;
     }
 
     WriterReports.LastReport writerReport() {
+        if (writerReport == null) {
+            writerReport = new WriterReports.LastReport();
+        }
         return writerReport;
     }
 }

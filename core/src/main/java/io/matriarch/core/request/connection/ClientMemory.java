@@ -89,8 +89,9 @@ public final class ClientMemory {
         for (ClientConnection link : connections.all()) {
             link.output().unread().scan(now);
             connections.noteClaim(link);
-            if (hasRoom) {
-                link.watchClaim().accept(connections.stateBytes(link));
+            long acceptedBytes = hasRoom ? connections.stateBytes(link) : 0;
+            if (acceptedBytes > 0) {
+                link.watchClaim().accept(acceptedBytes);
             }
         }
         window.waiting().scan(now);

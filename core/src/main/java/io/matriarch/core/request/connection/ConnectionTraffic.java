@@ -5,13 +5,13 @@ import io.matriarch.core.request.ClientStats;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 
-/** Records what one connection has received and sent. */
-public final class ConnectionTraffic {
+/** Records what one connection has received and sent, and its latency. */
+public final class ConnectionTraffic extends LatencyMeter {
     private final long upWallMillis;
-    private final LatencyMeter latency = new LatencyMeter();
     private long received;
     private long sent;
     private long answeredZxid;
+    private int unsupportedSaslRequests;
 
     // The last request; -1 before the first one.
     private int lastXid = -1;
@@ -32,6 +32,11 @@ public final class ConnectionTraffic {
         lastXid = xid;
     }
 
+    /** Counts a SASL request on a server without SASL, and returns their number. */
+    int countUnsupportedSasl() {
+        return ++unsupportedSaslRequests;
+    }
+
     void sentConnectResponse() {
         lastOpcode = OpCode.CREATE_SESSION;
         sent++;
@@ -44,7 +49,7 @@ public final class ConnectionTraffic {
     }
 
     void answered(Now now, int opcode, long zxid, long latencyNanos) {
-        latency.add(latencyNanos);
+        add(latencyNanos);
         lastLatencyNanos = latencyNanos;
         lastAnswerNanos = now.nanos();
         answeredZxid = Math.max(answeredZxid, zxid);
@@ -60,6 +65,7 @@ public final class ConnectionTraffic {
         return lastOpcode == OpCode.SET_WATCHES || lastOpcode == OpCode.SET_WATCHES2;
     }
 
+    @Override
     void reset() {
         received = 0;
         sent = 0;
@@ -67,7 +73,7 @@ public final class ConnectionTraffic {
         lastZxid = -1;
         lastOpcode = 0;
         lastLatencyNanos = 0;
-        latency.reset();
+        super.reset();
     }
 
     ClientStats.Link stats(ClientConnection link) {
@@ -86,8 +92,8 @@ public final class ConnectionTraffic {
                 lastZxid,
                 Now.millis(lastAnswerNanos),
                 Now.millis(lastLatencyNanos),
-                latency.minMillis(),
-                latency.avgMillis(),
-                latency.maxMillis());
+                minMillis(),
+                avgMillis(),
+                maxMillis());
     }
 }

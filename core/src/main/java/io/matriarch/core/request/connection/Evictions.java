@@ -52,7 +52,7 @@ public final class Evictions {
 
     boolean couldMissEvents(ClientConnection link) {
         return link.output().unsentEventBytes() > 0
-                || link.pendingSetWatches().isInProgress()
+                || link.requests().hasSetWatchesInProgress()
                 || watches.hasPersistent(link.id());
     }
 

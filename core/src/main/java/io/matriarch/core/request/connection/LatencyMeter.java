@@ -1,7 +1,7 @@
 package io.matriarch.core.request.connection;
 
 /** Tracks the minimum, average and maximum request latency. */
-final class LatencyMeter {
+class LatencyMeter {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private long count;

@@ -1,59 +1,33 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.core.port.Now;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.flow.ConnectionTurns;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.watch.WatchRestore;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
-import io.matriarch.wire.client.WatchEvent;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/** Executes the setWatches requests of one connection in slices. Later requests wait for the reply. */
-public final class PendingSetWatches {
-    private record Progress(QueuedRequest request, WatchRestore watches) {}
-
-    private @Nullable Progress current;
-
-    public boolean isInProgress() {
-        return current != null;
-    }
-
-    public void start(QueuedRequest request, WatchRestore watches) {
-        current = new Progress(request, watches);
-    }
-
-    /** Records an event that the connection received for a transaction. */
-    public void notified(WatchEvent event) {
-        if (current != null) {
-            current.watches.notified(event);
+/** A setWatches request that is executed in slices, and its progress. */
+record PendingSetWatches(QueuedRequest request, WatchRestore watches) {
+    /** Restores watches while the connection has budget. Returns whether all are restored. */
+    boolean advance(DataTree tree, ConnectionTurns turns) {
+        ClientConnection link = request.link();
+        int slice = Math.max(1, turns.budget().units() / WorkBudget.UNITS_PER_NEW_WATCH);
+        while (!watches.isDone()) {
+            if (link.isOutputBlocked() || !turns.mayContinue(link.output())) {
+                return false;
+            }
+            turns.charge(link.output(), (long) watches.advance(tree, slice) * WorkBudget.UNITS_PER_NEW_WATCH);
         }
+        return true;
     }
 
     /**
-     * Continues the request in progress while the connection has budget, and answers it when it is done.
-     *
-     * <p>Deviation: the reply does not advance the client's zxid. The Java client restores its watches in several requests. If it loses the
+     * Deviation: the reply does not advance the client's zxid. The Java client restores its watches in several requests. If it loses the
      * connection between them, it must ask again from the same zxid, or the remaining watches miss their events.
      */
-    public void advance(Now now, DataTree tree, ClientOutput output) {
-        QueuedRequest request = Objects.requireNonNull(current).request;
-        WatchRestore rest = current.watches;
-        ClientConnection link = request.link();
-        ConnectionTurns turns = output.window().turns();
-        int slice = Math.max(1, turns.budget().units() / WorkBudget.UNITS_PER_NEW_WATCH);
-        while (!rest.isDone()) {
-            if (link.isOutputBlocked() || !turns.mayContinue(link.output())) {
-                return;
-            }
-            turns.charge(link.output(), (long) rest.advance(tree, slice) * WorkBudget.UNITS_PER_NEW_WATCH);
-        }
-        current = null;
-        long zxid = Math.max(
-                link.traffic().answeredZxid(),
-                Math.min(rest.sinceZxid(), tree.lastApplied().value()));
-        output.answer(now, request, new Reply(request.xid(), zxid, ErrorCode.OK, null));
+    Reply reply(DataTree tree) {
+        long since = Math.min(watches.sinceZxid(), tree.lastApplied().value());
+        return new Reply(request.xid(), Math.max(request.link().traffic().answeredZxid(), since), ErrorCode.OK, null);
     }
 }

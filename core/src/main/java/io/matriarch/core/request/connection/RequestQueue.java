@@ -4,10 +4,12 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.flow.OutputMemory;
 import io.matriarch.core.request.flow.RequestBacklog;
-import io.matriarch.core.request.flow.RequestThrottle;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.watch.WatchRestore;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.WatchEvent;
 import java.util.ArrayDeque;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +18,12 @@ import org.jspecify.annotations.Nullable;
  * The unanswered requests of one connection, in order of arrival: first the decoded requests, then the frames that are held undecoded. It
  * reports every change to the server's {@link RequestBacklog}.
  */
-public final class RequestQueue {
+public final class RequestQueue extends RequestBacklog.Account {
     // Shared and always empty. A server may have many connections, and most never queue anything.
     private static final ArrayDeque<HeldFrame> NO_FRAMES = new ArrayDeque<>(0);
     private static final ArrayDeque<QueuedRequest> NO_REQUESTS = new ArrayDeque<>(0);
 
     private final RequestBacklog backlog;
-    private final RequestBacklog.Account account;
-    private final RequestThrottle.Turn turn;
 
     private ArrayDeque<HeldFrame> held = NO_FRAMES;
 
@@ -37,15 +37,16 @@ public final class RequestQueue {
 
     private int unresolvedSyncs;
     private @Nullable QueuedRequest lastSilentSync;
+    private @Nullable QueuedRequest verifying;
+    private @Nullable PendingSetWatches restoring;
     private boolean isClosed;
 
     /** A frame that has not been decoded yet. */
     public record HeldFrame(Bytes frame, long receivedNanos) {}
 
     RequestQueue(LinkId link, RequestBacklog backlog) {
+        super(link);
         this.backlog = backlog;
-        this.account = new RequestBacklog.Account(link);
-        this.turn = new RequestThrottle.Turn(link);
     }
 
     /** Returns the number of held frames and queued requests. */
@@ -66,7 +67,7 @@ public final class RequestQueue {
     /** Discards all frames and requests. */
     void close() {
         isClosed = true;
-        backlog.throttle().drop(turn, unresolved, held.size());
+        backlog.throttle().drop(this, unresolved, held.size());
         dropHeld();
         while (!queue.isEmpty()) {
             removeFirst();
@@ -80,7 +81,7 @@ public final class RequestQueue {
             held = new ArrayDeque<>(2);
         }
         held.add(new HeldFrame(frame, now.nanos()));
-        backlog.add(account, frame.length(), frame.length());
+        backlog.add(this, frame.length(), frame.length());
     }
 
     public boolean hasHeld() {
@@ -95,7 +96,7 @@ public final class RequestQueue {
     /** Removes and returns the oldest held frame, which must exist. */
     public HeldFrame release() {
         HeldFrame first = held.remove();
-        backlog.remove(account, first.frame().length(), first.frame().length());
+        backlog.remove(this, first.frame().length(), first.frame().length());
         return first;
     }
 
@@ -112,10 +113,10 @@ public final class RequestQueue {
             queue = new ArrayDeque<>(2);
         }
         queue.add(request);
-        backlog.add(account, request.sizeBytes(), request.heapBytes());
+        backlog.add(this, request.sizeBytes(), request.heapBytes());
         if (request.isRead()) {
             queuedReads++;
-            backlog.addDue(account, request.cost().totalBytes());
+            backlog.addDue(this, request.cost().totalBytes());
         } else if (request.isSilent()) {
             lastSilentSync = request;
         }
@@ -124,10 +125,10 @@ public final class RequestQueue {
     /** Removes and returns the oldest request, which must exist. */
     public QueuedRequest removeFirst() {
         QueuedRequest request = queue.remove();
-        backlog.remove(account, request.sizeBytes(), request.heapBytes());
+        backlog.remove(this, request.sizeBytes(), request.heapBytes());
         if (request.isRead()) {
             queuedReads--;
-            backlog.addDue(account, -request.cost().totalBytes());
+            backlog.addDue(this, -request.cost().totalBytes());
         }
         return request;
     }
@@ -163,7 +164,7 @@ public final class RequestQueue {
     /** Whether the queued reads need too much memory or work to be done without waiting. */
     public boolean hasMuchDue(OutputMemory memory) {
         return queuedReads > 0
-                && (backlog.hasMuchDue(account, memory) || queue.getLast().request() instanceof Request.SetWatches);
+                && (backlog.hasMuchDue(this, memory) || queue.getLast().request() instanceof Request.SetWatches);
     }
 
     // --- forwarded requests --------------------------------------------------------------------------------------
@@ -213,30 +214,67 @@ public final class RequestQueue {
         return lastSilentSync != null && lastSilentSync.isUnresolved() && lastSilentSync.receivedNanos() == now.nanos();
     }
 
+    // --- requests that block the connection ----------------------------------------------------------------------
+
+    /** Whether further requests must wait for the verification of credentials or for a setWatches. */
+    public boolean isBusy() {
+        return verifying != null || restoring != null;
+    }
+
+    /** Blocks the connection while the host verifies the credentials in {@code request}. */
+    void beginVerification(QueuedRequest request) {
+        verifying = request;
+    }
+
+    /** Unblocks the connection. Returns the request that was being verified, or null if there is none. */
+    @Nullable
+    QueuedRequest endVerification() {
+        QueuedRequest request = verifying;
+        verifying = null;
+        return request;
+    }
+
+    /** Blocks the connection until {@link #continueSetWatches} has restored all watches. */
+    public void beginSetWatches(QueuedRequest request, WatchRestore watches) {
+        restoring = new PendingSetWatches(request, watches);
+    }
+
+    /** Continues the setWatches in progress, if any, and answers it when it is done. */
+    public void continueSetWatches(Now now, DataTree tree, ClientOutput output) {
+        PendingSetWatches current = restoring;
+        if (current != null && current.advance(tree, output.window().turns())) {
+            restoring = null;
+            output.answer(now, current.request(), current.reply(tree));
+        }
+    }
+
+    public boolean hasSetWatchesInProgress() {
+        return restoring != null;
+    }
+
+    /** Passes an event that the connection received for a transaction to the setWatches in progress, if any. */
+    public void notified(WatchEvent event) {
+        if (restoring != null) {
+            restoring.watches().notified(event);
+        }
+    }
+
     // --- backpressure --------------------------------------------------------------------------------------------
 
     /** Whether the next write must wait for those of other clients. If so, the connection is queued for a turn. */
     public boolean mustWaitForTurn() {
-        return backlog.throttle().mustWait(turn);
-    }
-
-    public boolean isWaitingForTurn() {
-        return turn.isWaiting();
-    }
-
-    boolean isPaused() {
-        return account.isPaused();
+        return backlog.throttle().mustWait(this);
     }
 
     public void pauseIfFull() {
         if (!isClosed) {
-            backlog.pauseIfFull(account);
+            backlog.pauseIfFull(this);
         }
     }
 
     public void resumeIfDrained() {
         if (!isClosed) {
-            backlog.resumeIfDrained(account);
+            backlog.resumeIfDrained(this);
         }
     }
 }

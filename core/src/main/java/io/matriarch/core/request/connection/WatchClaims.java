@@ -33,7 +33,7 @@ public final class WatchClaims {
 
     /** Records the current use of a connection. */
     void note(ClientConnection link, long bytes) {
-        if (bytes > link.watchClaim().claimedBytes) {
+        if (bytes > 0 && bytes > link.watchClaim().claimedBytes) {
             link.watchClaim().claimedBytes = bytes;
             long before = bySession.getOrDefault(link.sessionId(), 0L);
             if (bytes > before) {

@@ -39,12 +39,15 @@ public final class WriterReports {
     /** Handles a write that is about to be forwarded to the leader. */
     @SuppressWarnings("ReferenceEquality") // authentication replaces the list
     public void forwarded(QueuedRequest write) {
+        if (!isEnabled) {
+            return;
+        }
         ClientConnection link = write.link();
         LastReport last = link.writerReport();
         boolean isRepeat = last.identities == write.identities();
         // A session that closes before it has written has no ephemeral znodes to delete.
         boolean isReader = write.opcode() == OpCode.CLOSE_SESSION && last.identities == null;
-        if (!isEnabled || isReader || (isRepeat && write.receivedNanos() - last.nanos < REPEAT_NANOS)) {
+        if (isReader || (isRepeat && write.receivedNanos() - last.nanos < REPEAT_NANOS)) {
             return;
         }
         out.emit(new Effect.RecordWriter(new SessionWriter(

@@ -5,20 +5,22 @@ import io.matriarch.wire.client.Reply;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The output of one connection. It owns the queue of replies and events that the {@link SendWindow} has not passed to the host yet. */
-public final class ConnectionOutput {
+/** The output of one connection: the replies and events that wait for the {@link SendWindow}, and the heap and work that they cost. */
+public final class ConnectionOutput extends OutputQueue.Place {
     /** Shared and always empty. A server may have many connections, and most never queue anything. */
     private static final ArrayDeque<Unsent> NOTHING = new ArrayDeque<>(0);
 
     private final LinkId id;
     private final UnreadOutput unread = new UnreadOutput();
-    private final OutputMemory.Charge charge = new OutputMemory.Charge();
-    private final OutputQueue.Place place = new OutputQueue.Place();
-    private final ConnectionTurns.Work work = new ConnectionTurns.Work();
 
     private ArrayDeque<Unsent> unsent = NOTHING;
     private long unsentEventBytes;
     private boolean isEvicted;
+
+    /** The heap that only this output uses, as far as {@link OutputMemory} counts it. */
+    private long chargedBytes;
+
+    private long spentUnits;
 
     public ConnectionOutput(LinkId id) {
         this.id = id;
@@ -32,18 +34,6 @@ public final class ConnectionOutput {
         return unread;
     }
 
-    OutputMemory.Charge charge() {
-        return charge;
-    }
-
-    OutputQueue.Place place() {
-        return place;
-    }
-
-    ConnectionTurns.Work work() {
-        return work;
-    }
-
     public boolean hasUnsent() {
         return !unsent.isEmpty();
     }
@@ -51,11 +41,6 @@ public final class ConnectionOutput {
     /** The size of the queued watch events. */
     public long unsentEventBytes() {
         return unsentEventBytes;
-    }
-
-    /** Whether the next output waits for memory or views that other clients hold. */
-    public boolean isWaitingForOthers() {
-        return place.isTaken();
     }
 
     /** Whether the output was discarded. The connection gets nothing more, and is closed at the end of the step. */
@@ -110,9 +95,26 @@ public final class ConnectionOutput {
         return event;
     }
 
+    void spend(long units) {
+        spentUnits += units;
+    }
+
+    void beginTurn() {
+        spentUnits = 0;
+    }
+
+    /** The work since the connection's last turn. */
+    public long spentUnits() {
+        return spentUnits;
+    }
+
+    void charge(long bytes) {
+        chargedBytes += bytes;
+    }
+
     /** The heap that the unsent and unread responses hold, with their part of what they share. */
     public long responseBytes() {
-        long bytes = charge.bytes() + unread.shareBytes();
+        long bytes = chargedBytes + unread.shareBytes();
         for (Unsent each : unsent) {
             bytes += each instanceof UnsentReply reply ? SharedBuffers.shareBytes(reply.pins()) : 0;
         }

@@ -11,11 +11,6 @@ public final class ConnectionTurns {
     private final WorkBudget budget;
     private final Set<ConnectionOutput> waiting = new LinkedHashSet<>();
 
-    /** The work that one connection has caused since its last turn. */
-    static final class Work {
-        private long spentUnits;
-    }
-
     ConnectionTurns(WorkBudget budget) {
         this.budget = budget;
     }
@@ -26,13 +21,13 @@ public final class ConnectionTurns {
 
     public void charge(ConnectionOutput output, long units) {
         if (units > budget.freeUnits()) {
-            output.work().spentUnits += units;
+            output.spend(units);
         }
     }
 
     /** Whether the connection has budget left. If not, it joins the queue. */
     public boolean mayContinue(ConnectionOutput output) {
-        if (output.work().spentUnits < budget.units()) {
+        if (output.spentUnits() < budget.units()) {
             return true;
         }
         waiting.add(output);
@@ -42,10 +37,6 @@ public final class ConnectionTurns {
     /** Gives the connection a turn, because output became ready outside one. */
     void schedule(ConnectionOutput output) {
         waiting.add(output);
-    }
-
-    public long spentUnits(ConnectionOutput output) {
-        return output.work().spentUnits;
     }
 
     public int waitingCount() {
@@ -60,7 +51,7 @@ public final class ConnectionTurns {
         }
         ConnectionOutput output = oldestFirst.next();
         oldestFirst.remove();
-        output.work().spentUnits = 0;
+        output.beginTurn();
         return output;
     }
 

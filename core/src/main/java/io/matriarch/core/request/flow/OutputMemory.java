@@ -17,15 +17,6 @@ public final class OutputMemory {
     private long allowanceBytes;
     private long maxResponseBytes;
 
-    /** The heap that only one connection's output uses, as far as it is counted. */
-    static final class Charge {
-        private long bytes;
-
-        long bytes() {
-            return bytes;
-        }
-    }
-
     public OutputMemory(HeapLedger ledger) {
         this.ledger = ledger;
         refresh();
@@ -53,7 +44,7 @@ public final class OutputMemory {
 
     /** Changes the heap that only {@code output} uses. */
     void charge(ConnectionOutput output, long bytes) {
-        output.charge().bytes += bytes;
+        output.charge(bytes);
         responseBytes += bytes;
     }
 

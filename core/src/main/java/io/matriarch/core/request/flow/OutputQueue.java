@@ -28,11 +28,12 @@ public final class OutputQueue {
     /** The weight that each waiter would have received by now if all were served at once. */
     private long virtualTime;
 
-    /** The place of one connection in the queue. */
-    static final class Place {
+    /** The place of one connection in the queue. It is a base class to save an object for each connection. */
+    abstract static class Place {
         private @Nullable Waiter waiter;
 
-        boolean isTaken() {
+        /** Whether the next output waits for memory or views that other clients hold. */
+        public boolean isWaitingForOthers() {
             return waiter != null;
         }
     }
@@ -81,8 +82,7 @@ public final class OutputQueue {
             served(cost);
             return true;
         }
-        output.place().waiter = new Waiter(output, cost, finish);
-        (output.unread().isSlowReader() ? patient : urgent).add(output.place().waiter);
+        add(new Waiter(output, cost, finish), output.unread().isSlowReader() ? patient : urgent);
         return false;
     }
 
@@ -96,11 +96,11 @@ public final class OutputQueue {
         virtualTime = isEmpty() ? 0 : virtualTime + cost.weight() / (urgent.size() + 1);
     }
 
-    void remove(ConnectionOutput output) {
-        if (output.place().waiter != null) {
-            urgent.remove(output.place().waiter);
-            patient.remove(output.place().waiter);
-            output.place().waiter = null;
+    void remove(Place place) {
+        if (place.waiter != null) {
+            urgent.remove(place.waiter);
+            patient.remove(place.waiter);
+            place.waiter = null;
         }
     }
 
@@ -134,7 +134,12 @@ public final class OutputQueue {
 
     private void move(Waiter waiter, Set<Waiter> from, Set<Waiter> to) {
         from.remove(waiter);
-        waiter.output.place().waiter = new Waiter(waiter.output, waiter.cost, virtualTime + waiter.cost.weight());
-        to.add(waiter.output.place().waiter);
+        add(new Waiter(waiter.output, waiter.cost, virtualTime + waiter.cost.weight()), to);
+    }
+
+    private static void add(Waiter waiter, Set<Waiter> queue) {
+        Place place = waiter.output;
+        place.waiter = waiter;
+        queue.add(waiter);
     }
 }

@@ -18,16 +18,15 @@ public final class RequestBacklog {
     private long outstandingBytes;
     private long dueBytes;
 
-    /** One connection's part of the backlog. */
-    public static final class Account {
-        private final LinkId link;
+    /** One connection's part of the backlog. It is a base class to save objects for each connection. */
+    public abstract static class Account extends RequestThrottle.Turn {
         private int requests;
         private long heapBytes;
         private long dueBytes;
         private boolean isPaused;
 
-        public Account(LinkId link) {
-            this.link = link;
+        protected Account(LinkId link) {
+            super(link);
         }
 
         /** Whether the host has stopped reading from the connection. */
@@ -92,7 +91,7 @@ public final class RequestBacklog {
             if (isOneOfMany) {
                 throttle.paused();
             }
-            out.emit(new Effect.PauseReads(account.link));
+            out.emit(new Effect.PauseReads(account.link()));
         }
     }
 
@@ -105,7 +104,7 @@ public final class RequestBacklog {
                 && !isFull();
         if (hasRoom || account.requests == 0) {
             account.isPaused = false;
-            out.emit(new Effect.ResumeReads(account.link));
+            out.emit(new Effect.ResumeReads(account.link()));
         }
     }
 }

@@ -27,19 +27,23 @@ public final class RequestThrottle {
     private long largeRefused;
 
     /** The place of one connection in the round-robin. */
-    public static final class Turn {
+    public abstract static class Turn {
         private final LinkId link;
         private boolean isWaiting;
 
         /** Whether the connection may forward one write ahead of other throttled connections. */
         private boolean isGranted;
 
-        public Turn(LinkId link) {
+        Turn(LinkId link) {
             this.link = link;
         }
 
+        LinkId link() {
+            return link;
+        }
+
         /** Whether the connection's next request is a throttled write. */
-        public boolean isWaiting() {
+        public boolean isWaitingForTurn() {
             return isWaiting;
         }
     }

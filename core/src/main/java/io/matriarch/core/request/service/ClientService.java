@@ -255,7 +255,7 @@ public final class ClientService {
         if (link != null && access.permitsReading(acl, link.identities().list())) {
             output.send(link, Reply.notification(zxid, event));
             if (zxid > 0) {
-                link.pendingSetWatches().notified(event);
+                link.requests().notified(event);
             }
         }
     }

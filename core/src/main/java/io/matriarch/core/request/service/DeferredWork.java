@@ -54,7 +54,7 @@ final class DeferredWork {
             if (output != null) {
                 window.sendWaiting(output);
                 intake.resume(now, output.id());
-                spent += Math.max(1, turns.spentUnits(output));
+                spent += Math.max(1, output.spentUnits());
             }
         }
         ConnectionOutput finished = window.advanceRead();

@@ -73,7 +73,7 @@ final class RequestPipeline {
      * </ul>
      */
     boolean mustWait(ClientConnection link, Bytes frame) {
-        if (link.isBusy() || link.requests().hasMuchDue(outputMemory)) {
+        if (link.requests().isBusy() || link.requests().hasMuchDue(outputMemory)) {
             return true;
         }
         boolean mayWait = link.requests().hasSyncInFlight() || throttle.isSaturated();

@@ -71,8 +71,8 @@ final class Responder {
      * so that their own responses use no memory in the meantime.
      */
     void answerDue(Now now, ClientConnection link) {
-        if (link.pendingSetWatches().isInProgress() && link.isOpen()) {
-            link.pendingSetWatches().advance(now, database.tree(), output);
+        if (link.requests().hasSetWatchesInProgress() && link.isOpen()) {
+            link.requests().continueSetWatches(now, database.tree(), output);
         }
         while (link.isOpen()
                 && !link.output().isEvicted()
@@ -102,9 +102,10 @@ final class Responder {
             reply = new Reply(request.xid(), lastApplied(), ErrorCode.OK, null);
         } else if (reply == null && request.request() instanceof Request.SetWatches set) {
             request.link()
-                    .pendingSetWatches()
-                    .start(request, new WatchRestore(watches, request.link().id(), set));
-            request.link().pendingSetWatches().advance(now, database.tree(), output);
+                    .requests()
+                    .beginSetWatches(
+                            request, new WatchRestore(watches, request.link().id(), set));
+            request.link().requests().continueSetWatches(now, database.tree(), output);
             return;
         } else if (reply == null) {
             ReadWork work = new ReadWork(
