@@ -2,6 +2,7 @@ package io.matriarch.bench.soak.recipes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -78,8 +79,8 @@ final class Operator implements AutoCloseable {
         try {
             client().setData(path, content.getBytes(UTF_8), -1);
         } catch (KeeperException.NoNodeException e) {
-            String parent = path.substring(0, path.lastIndexOf('/'));
-            if (!parent.isEmpty() && content(parent).isEmpty()) {
+            String parent = ZnodePath.parentOf(path);
+            if (!parent.equals(ZnodePath.ROOT) && content(parent).isEmpty()) {
                 write(parent, "");
             }
             client().create(path, content.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.wire.ZnodePath;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +70,7 @@ final class ZnodeKinds {
         for (String path : operator.descendants(root)) {
             String kind = kindAt(path);
             all.add(kind);
-            if (SEQUENTIAL.matcher(path).matches() && !queues.add(path.substring(0, path.lastIndexOf('/')) + kind)) {
+            if (SEQUENTIAL.matcher(path).matches() && !queues.add(ZnodePath.parentOf(path) + kind)) {
                 all.add(kind + LAST);
             }
         }

@@ -1,7 +1,7 @@
 /**
  * Tests that every recipe works again within one session timeout after a fault of the whole ensemble, on real server processes. Start
  * reading at {@code Trial}; {@code ProgressChecker} states the invariant. May use: the public API of the candidate library, ZooKeeper's
- * client, {@code harness.ensemble} and {@code bench.summary}.
+ * client, {@code wire}, {@code harness.ensemble} and {@code bench.summary}.
  */
 @NullMarked
 package io.matriarch.bench.soak.recipes;
