@@ -12,9 +12,9 @@ import io.matriarch.bench.run.Machine;
 import io.matriarch.bench.wan.PrivateNetwork;
 import io.matriarch.bench.wan.WanBenchmark;
 import io.matriarch.bench.wan.WanOptions;
-import io.matriarch.bench.workload.BenchSettings;
 import io.matriarch.bench.workload.Workload;
 import io.matriarch.bench.workload.WorkloadBenchmark;
+import io.matriarch.bench.workload.WorkloadSettings;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.option.TimeSpan;
@@ -109,7 +109,7 @@ public final class BenchCommand implements Callable<Integer> {
     int kills = 3;
 
     @Option(names = "--hand-overs", paramLabel = "N", description = "Leadership transfers per round (default 6).")
-    int handOvers = 6;
+    int transfers = 6;
 
     @Option(names = "--servers", paramLabel = "N", description = "Servers per ensemble, 1 to 9 (default 3).")
     int servers = 3;
@@ -256,19 +256,19 @@ public final class BenchCommand implements Callable<Integer> {
                 durationMillis >= 1000 && durationMillis <= Duration.ofDays(365).toMillis(),
                 "--duration must be at least 1s and at most 365d, not " + TimeSpan.format(durationMillis));
         require(kills >= 1, "--kills must be at least 1");
-        require(handOvers >= 1, "--hand-overs must be at least 1");
+        require(transfers >= 1, "--hand-overs must be at least 1");
         require(servers >= 1 && servers <= 9, "--servers must be from 1 to 9");
         require(connectionsPerServer >= 1, "--clients must be at least 1");
         require(window >= 1 && window <= 256, "--window must be from 1 to 256");
         require(heapMegabytes >= 64, "--heap must be at least 64");
     }
 
-    private BenchSettings settings() throws IOException {
+    private WorkloadSettings settings() throws IOException {
         requireValidSizes();
         boolean isDataKept = dataDirectory != null;
         Path directory = isDataKept ? dataDirectory : ChildProcesses.temporaryDirectory("matriarch-bench");
         Duration duration = isQuick ? QUICK_DURATION : Duration.ofMillis(durationMillis);
-        return new BenchSettings(
+        return new WorkloadSettings(
                 workloads(),
                 flavors(),
                 isQuick ? 1 : rounds,
@@ -279,14 +279,14 @@ public final class BenchCommand implements Callable<Integer> {
                 window,
                 1024,
                 kills,
-                handOvers,
+                transfers,
                 heapMegabytes,
                 directory.toAbsolutePath(),
                 isDataKept);
     }
 
     private Set<Workload> workloads() {
-        Set<Workload> offered = EnumSet.copyOf(Workload.OF_TLS);
+        Set<Workload> offered = EnumSet.copyOf(Workload.TLS_COMPARISON);
         if (!isTls) {
             offered = EnumSet.allOf(Workload.class);
             offered.removeIf(Workload::isSecure);
@@ -297,7 +297,7 @@ public final class BenchCommand implements Callable<Integer> {
         Set<Workload> chosen = EnumSet.noneOf(Workload.class);
         for (String prefix : only) {
             Set<Workload> matching = offered.stream()
-                    .filter(w -> Workload.labelled(prefix)
+                    .filter(w -> Workload.withLabel(prefix)
                             .map(w::equals)
                             .orElse(w.label().startsWith(prefix)))
                     .collect(Collectors.toSet());

@@ -104,36 +104,40 @@ public final class CandidatesCommand implements Callable<Integer> {
                 .withApacheLogLevel("WARN");
         try (EnsembleProcess server = EnsembleProcess.start(options);
                 FsyncProbe file = FsyncProbe.in(directory)) {
-            CandidateFailoverBenchmark handOver = new CandidateFailoverBenchmark(
+            CandidateFailoverBenchmark benchmark = new CandidateFailoverBenchmark(
                     server.server(1).clientAddress().getPort(), timeoutMillis);
             List<MeasuredCandidate.Library> libraries = List.of(MeasuredCandidate.Library.values());
-            Runner.of(libraries).rounds(WARM_UPS).run(turn -> handOver.resignationMillis(turn.subject()));
+            Runner.of(libraries).rounds(WARM_UPS).run(turn -> benchmark.resignationMillis(turn.subject()));
             Map<MeasuredCandidate.Library, LatencySamples> samples = new EnumMap<>(MeasuredCandidate.Library.class);
             Runner.of(libraries).rounds(Math.max(runs, crashes)).run(turn -> {
                 MeasuredCandidate.Library library = turn.subject();
                 LatencySamples of = samples.computeIfAbsent(library, none -> new LatencySamples());
                 if (turn.round() <= runs) {
-                    of.forced.add(file.appendNanos() / 1e6);
-                    of.resigned.add(handOver.resignationMillis(library));
+                    of.fsyncs.add(file.appendNanos() / 1e6);
+                    of.resignations.add(benchmark.resignationMillis(library));
                 }
                 if (turn.round() <= crashes) {
-                    of.crashed.add(handOver.crashMillis(library));
+                    of.crashes.add(benchmark.crashMillis(library));
                 }
             });
             samples.forEach((library, of) -> out.println(TABLE.row(
-                    flavor.label(), library.label(), figure(of.resigned), figure(of.forced), figure(of.crashed))));
+                    flavor.label(),
+                    library.label(),
+                    medianAndMax(of.resignations),
+                    medianAndMax(of.fsyncs),
+                    medianAndMax(of.crashes))));
             out.flush();
         }
     }
 
     /** Results in milliseconds, in measurement order. */
     private static final class LatencySamples {
-        final List<Double> resigned = new ArrayList<>();
-        final List<Double> forced = new ArrayList<>();
-        final List<Double> crashed = new ArrayList<>();
+        final List<Double> resignations = new ArrayList<>();
+        final List<Double> fsyncs = new ArrayList<>();
+        final List<Double> crashes = new ArrayList<>();
     }
 
-    private static String figure(List<Double> millis) {
+    private static String medianAndMax(List<Double> millis) {
         Statistics statistics = Statistics.of(millis);
         return String.format(Locale.ROOT, "%.1f (%.1f)", statistics.median(), statistics.max());
     }

@@ -88,7 +88,7 @@ public final class KillsCommand implements Callable<Integer> {
     @Option(names = "--picture", paramLabel = "FILE", description = "Write a chart of the results as SVG.")
     private @Nullable Path picture;
 
-    private final KillsChart drawn = new KillsChart();
+    private final KillsChart chart = new KillsChart();
 
     /** Creates the command; picocli sets the options. */
     public KillsCommand() {}
@@ -113,13 +113,13 @@ public final class KillsCommand implements Callable<Integer> {
         });
         Path file = picture;
         if (file != null) {
-            drawn.write(file);
+            chart.write(file);
         }
         return 0;
     }
 
     private void measure(Flavor flavor, String servers, PrintWriter out) throws IOException, InterruptedException {
-        tell(
+        measureAndPrint(
                 out,
                 flavor.label(),
                 ProcessFailoverBenchmark.inJava("Matriarch, with a last will", "matriarch", servers, "/matriarch"),
@@ -140,10 +140,10 @@ public final class KillsCommand implements Callable<Integer> {
                 slow.add(new ProcessFailoverBenchmark("etcdctl elect", own.elect()));
             }
             List<CompletableFuture<Void>> measured = slow.stream()
-                    .map(succession -> CompletableFuture.runAsync(() -> {
-                        String label = succession.label().startsWith("etcd") ? "etcd" : flavor.label();
+                    .map(benchmark -> CompletableFuture.runAsync(() -> {
+                        String label = benchmark.label().startsWith("etcd") ? "etcd" : flavor.label();
                         try {
-                            tell(out, label, succession, others);
+                            measureAndPrint(out, label, benchmark, others);
                         } catch (IOException e) {
                             out.println(e.getMessage());
                         } catch (InterruptedException e) {
@@ -156,13 +156,13 @@ public final class KillsCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(PrintWriter out, String servers, ProcessFailoverBenchmark succession, int times)
+    private void measureAndPrint(PrintWriter out, String servers, ProcessFailoverBenchmark benchmark, int times)
             throws IOException, InterruptedException {
-        Statistics millis = Statistics.of(succession.kill(times));
-        drawn.add(new KillsChart.Row(succession.label(), servers, times, millis.median(), millis.max()));
+        Statistics millis = Statistics.of(benchmark.kill(times));
+        chart.add(new KillsChart.Row(benchmark.label(), servers, times, millis.median(), millis.max()));
         synchronized (out) {
             out.println(TABLE.row(
-                    succession.label(),
+                    benchmark.label(),
                     servers,
                     times,
                     Table.decimal(millis.median(), 1),

@@ -49,13 +49,13 @@ final class ProcessFailoverBenchmark {
                 Process next = start();
                 TimeUnit.MILLISECONDS.sleep(SETTLING_MILLIS);
                 long killedNanos = System.nanoTime();
-                end(leader);
+                destroy(leader);
                 leader = next;
                 awaitLead(next);
                 millis.add((System.nanoTime() - killedNanos) / 1e6);
             }
         } finally {
-            end(leader);
+            destroy(leader);
         }
         return millis;
     }
@@ -68,16 +68,16 @@ final class ProcessFailoverBenchmark {
         return process;
     }
 
-    private static void end(Process process) {
+    private static void destroy(Process process) {
         process.destroyForcibly();
         ChildProcesses.ended(process);
     }
 
     private void awaitLead(Process process) throws IOException {
-        BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
-        String line = said.readLine();
+        BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
+        String line = output.readLine();
         while ("will".equals(line)) {
-            line = said.readLine();
+            line = output.readLine();
         }
         if (line == null) {
             throw new IOException(label + ": a candidate process exited: " + String.join(" ", command));

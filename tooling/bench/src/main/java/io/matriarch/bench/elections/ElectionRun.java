@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param failoverMillis the time from SIGKILL until a write by a client of a surviving server is acknowledged
  */
 record ElectionRun(long startLeaders, long failoverLeaders, double failoverMillis) {
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** Long enough for a server to finish its one-time work after startup. */
     private static final Duration IDLE = Duration.ofSeconds(4);
     /** Matriarch writes its log after a short delay. */
@@ -28,15 +28,15 @@ record ElectionRun(long startLeaders, long failoverLeaders, double failoverMilli
     private static final Pattern DECLARATION = Pattern.compile(" is elected, in round |LEADING - LEADER ELECTION TOOK");
 
     static ElectionRun measure(EnsembleOptions options) throws IOException, InterruptedException {
-        try (EnsembleProcess ensemble = EnsembleProcess.start(options, BOUND)) {
+        try (EnsembleProcess ensemble = EnsembleProcess.start(options, TIMEOUT)) {
             ServerProcess leader = ensemble.leader();
             try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), 1)) {
-                probe.connect(BOUND);
+                probe.connect(TIMEOUT);
                 Thread.sleep(IDLE.toMillis());
                 long atStart = declarations(ensemble);
-                Duration outage = probe.measure(leader::signalKill, BOUND).ofServing();
+                Duration outage = probe.measure(leader::signalKill, TIMEOUT).ofServing();
                 leader.kill();
-                ensemble.awaitServing(BOUND);
+                ensemble.awaitServing(TIMEOUT);
                 Thread.sleep(LOG_DELAY.toMillis());
                 return new ElectionRun(atStart, declarations(ensemble) - atStart, outage.toNanos() / 1e6);
             } catch (IOException e) {

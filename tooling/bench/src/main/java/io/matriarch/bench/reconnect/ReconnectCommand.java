@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Measures how long clients take to reconnect after a restart of all servers.")
 public final class ReconnectCommand implements Callable<Integer> {
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Table TABLE = new Table()
             .left("server", 16)
             .right("clients", 7)
@@ -106,32 +106,32 @@ public final class ReconnectCommand implements Callable<Integer> {
         EnsembleOptions options = EnsembleOptions.of(directory, of, servers)
                 .withHeapMegabytes(512)
                 .withApacheLogLevel("WARN");
-        List<ReconnectLoad.Result> returns = new ArrayList<>();
+        List<ReconnectLoad.Result> results = new ArrayList<>();
         List<Double> cpuMillis = new ArrayList<>();
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
                 ReconnectLoad clients = new ReconnectLoad(ensemble.clientAddresses(), size)) {
-            clients.arrive(BOUND);
+            clients.connect(TIMEOUT);
             for (int i = 0; i < rounds; i++) {
-                clients.leave();
+                clients.disconnect();
                 ensemble.servers().forEach(ServerProcess::signalKill);
                 ensemble.servers().forEach(ServerProcess::kill);
                 ensemble.startAll();
-                ensemble.awaitServing(BOUND);
+                ensemble.awaitServing(TIMEOUT);
                 Duration cpuBefore = ensemble.cpuTime();
-                returns.add(clients.comeBack(BOUND));
+                results.add(clients.reconnect(TIMEOUT));
                 cpuMillis.add(ensemble.cpuTime().minus(cpuBefore).toNanos() / 1e6 / size);
             }
         }
         double all = Statistics.of(
-                        returns, each -> Statistics.of(each.resumedMillis()).max())
+                        results, each -> Statistics.of(each.resumedMillis()).max())
                 .median();
         double resumed = Statistics.of(
-                        returns, each -> Statistics.of(each.resumedMillis()).median())
+                        results, each -> Statistics.of(each.resumedMillis()).median())
                 .median();
         double opened = Statistics.of(
-                        returns, each -> Statistics.of(each.openedMillis()).median())
+                        results, each -> Statistics.of(each.openedMillis()).median())
                 .median();
-        int lost = returns.stream().mapToInt(ReconnectLoad.Result::lostSessions).sum();
+        int lost = results.stream().mapToInt(ReconnectLoad.Result::lostSessions).sum();
         out.println(TABLE.row(
                 of.label(),
                 size,

@@ -26,67 +26,67 @@ final class CurveExperiments {
     static List<Experiment> all() {
         List<Experiment> points = new ArrayList<>();
         for (int clients : CLIENTS) {
-            points.add(Experiment.curve("curve-clients-" + clients, site -> clients(site, clients)));
+            points.add(Experiment.curve("curve-clients-" + clients, context -> clients(context, clients)));
         }
         for (int watchers : WATCHERS) {
             points.add(Experiment.curve(
-                    "curve-watches-" + watchers, site -> ManyClientsExperiments.watchersCurve(site, watchers)));
+                    "curve-watches-" + watchers, context -> ManyClientsExperiments.watchersCurve(context, watchers)));
         }
         for (int bytes : VALUE_BYTES) {
-            points.add(Experiment.curve("curve-value-" + bytes, site -> valueSize(site, bytes)));
+            points.add(Experiment.curve("curve-value-" + bytes, context -> valueSize(context, bytes)));
         }
         for (int servers : SERVERS) {
-            points.add(Experiment.curve("curve-servers-" + servers, site -> servers(site, servers)));
+            points.add(Experiment.curve("curve-servers-" + servers, context -> servers(context, servers)));
         }
         for (int znodes : ZNODES) {
             if (znodes * HEAP_BYTES_PER_ZNODE < memoryBytes() / 2) {
                 TreeExperiments.TargetMetrics shown = new TreeExperiments.TargetMetrics(
                         ReportMetric.CURVE_ZNODES_RESTART, ReportMetric.CURVE_ZNODES_BYTES, false, znodes);
-                points.add(
-                        Experiment.curve("curve-znodes-" + znodes, site -> TreeExperiments.tree(site, znodes, shown)));
+                points.add(Experiment.curve(
+                        "curve-znodes-" + znodes, context -> TreeExperiments.tree(context, znodes, shown)));
             }
         }
         return points;
     }
 
-    private static void clients(ExperimentContext site, int clients) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+    private static void clients(ExperimentContext context, int clients) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm first = new Swarm(ensemble.clientAddresses(), 1, LoadExperiments.BIG_BUFFER_BYTES);
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), clients)) {
             RequestGenerator writes = LoadExperiments.prepare(first, 10);
-            first.load(writes, 64, site.time(2), Duration.ZERO);
-            swarm.serve(writes, 1, ExperimentContext.BOUND);
-            site.addRate(
+            first.load(writes, 64, context.time(2), Duration.ZERO);
+            swarm.serve(writes, 1, ExperimentContext.TIMEOUT);
+            context.addRate(
                     ReportMetric.CURVE_CLIENTS_WRITES,
                     clients,
-                    ExperimentContext.rate(ensemble, swarm, writes, 1, site.time(2)));
-            site.addRate(
+                    ExperimentContext.rate(ensemble, swarm, writes, 1, context.time(2)));
+            context.addRate(
                     ReportMetric.CURVE_CLIENTS_READS,
                     clients,
-                    ExperimentContext.rate(ensemble, swarm, LoadExperiments.question(0), 1, site.time(2)));
+                    ExperimentContext.rate(ensemble, swarm, LoadExperiments.requests(0), 1, context.time(2)));
         }
     }
 
-    private static void valueSize(ExperimentContext site, int bytes) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+    private static void valueSize(ExperimentContext context, int bytes) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), 8, bytes + 4096)) {
-            swarm.serve(RequestGenerator.create("/value", 0), 1, ExperimentContext.BOUND);
+            swarm.serve(RequestGenerator.create("/value", 0), 1, ExperimentContext.TIMEOUT);
             RequestGenerator writes = RequestGenerator.write("/value", bytes);
-            site.addRate(
+            context.addRate(
                     ReportMetric.CURVE_VALUE_SIZE,
                     bytes,
-                    ExperimentContext.rate(ensemble, swarm, writes, 1, site.time(3)));
+                    ExperimentContext.rate(ensemble, swarm, writes, 1, context.time(3)));
         }
     }
 
-    private static void servers(ExperimentContext site, int servers) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(servers, CURVE_HEAP_MEGABYTES));
+    private static void servers(ExperimentContext context, int servers) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(servers, CURVE_HEAP_MEGABYTES));
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, LoadExperiments.BIG_BUFFER_BYTES)) {
             RequestGenerator writes = LoadExperiments.prepare(swarm, 10);
-            site.addRate(
+            context.addRate(
                     ReportMetric.CURVE_SERVERS,
                     servers,
-                    ExperimentContext.rate(ensemble, swarm, writes, 16, site.time(4)));
+                    ExperimentContext.rate(ensemble, swarm, writes, 16, context.time(4)));
         }
     }
 

@@ -21,30 +21,32 @@ final class EtcdExperiments {
      */
     static List<Experiment> all(@Nullable Path programs) {
         return List.of(new Experiment(
-                "etcd", Experiment.Extent.HEADLINE, List.of(Implementation.ETCD), site -> warm(site, programs)));
+                "etcd", Experiment.Extent.HEADLINE, List.of(Implementation.ETCD), context -> warm(context, programs)));
     }
 
-    private static void warm(ExperimentContext site, @Nullable Path programs) throws IOException {
-        try (EtcdEnsemble servers = EtcdEnsemble.start(programs, site.directory(), 3)) {
+    private static void warm(ExperimentContext context, @Nullable Path programs) throws IOException {
+        try (EtcdEnsemble servers = EtcdEnsemble.start(programs, context.directory(), 3)) {
             EtcdLoad load = new EtcdLoad(servers.addresses(), LoadExperiments.PAYLOAD_BYTES);
-            load.awaitServing(ExperimentContext.BOUND);
-            load.run(EtcdLoad.Kind.PUT, 16, 64, site.time(4));
-            site.addRate(ReportMetric.WRITES, 0, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, site.time(3)));
-            site.addRate(
-                    ReportMetric.READS, 0, rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, site.time(3)));
-            ExperimentContext.Rate eight = rate(servers, load, EtcdLoad.Kind.PUT, 8, 1, site.time(3));
-            site.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, eight.result().latencyMillis(50), eight.cpuMicros());
-            site.add(ReportMetric.ONE_WRITE_8_P99, eight.result().latencyMillis(99));
-            ExperimentContext.Rate one = rate(servers, load, EtcdLoad.Kind.PUT, 1, 1, site.time(3));
-            site.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, one.result().latencyMillis(50), one.cpuMicros());
-            site.addRate(
+            load.awaitServing(ExperimentContext.TIMEOUT);
+            load.run(EtcdLoad.Kind.PUT, 16, 64, context.time(4));
+            context.addRate(ReportMetric.WRITES, 0, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, context.time(3)));
+            context.addRate(
+                    ReportMetric.READS,
+                    0,
+                    rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, context.time(3)));
+            ExperimentContext.Rate eight = rate(servers, load, EtcdLoad.Kind.PUT, 8, 1, context.time(3));
+            context.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, eight.result().latencyMillis(50), eight.cpuMicros());
+            context.add(ReportMetric.ONE_WRITE_8_P99, eight.result().latencyMillis(99));
+            ExperimentContext.Rate one = rate(servers, load, EtcdLoad.Kind.PUT, 1, 1, context.time(3));
+            context.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, one.result().latencyMillis(50), one.cpuMicros());
+            context.addRate(
                     ReportMetric.ORDINARY_READS,
                     0,
-                    rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 8, 1, site.time(2)));
-            site.addRate(
+                    rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 8, 1, context.time(2)));
+            context.addRate(
                     ReportMetric.FRESH_READS,
                     0,
-                    rate(servers, load, EtcdLoad.Kind.LINEARIZABLE_READ, 8, 1, site.time(2)));
+                    rate(servers, load, EtcdLoad.Kind.LINEARIZABLE_READ, 8, 1, context.time(2)));
         }
     }
 

@@ -8,9 +8,9 @@ import java.util.List;
  * A group of measurements that run together.
  * @param name a unique name, which is the prefix of its result files
  * @param extent the reports that include it
- * @param of the implementations that it supports
+ * @param implementations the implementations that it supports
  */
-record Experiment(String name, Extent extent, List<Implementation> of, Measuring measuring) {
+record Experiment(String name, Extent extent, List<Implementation> implementations, Procedure procedure) {
     static final List<Implementation> ZOOKEEPERS = List.of(Implementation.MATRIARCH, Implementation.APACHE);
 
     /** The reports that include an experiment. */
@@ -24,20 +24,20 @@ record Experiment(String name, Extent extent, List<Implementation> of, Measuring
     }
 
     /** The code of an experiment. */
-    interface Measuring {
-        /** Runs the measurements and adds their results to {@code site}. */
-        void run(ExperimentContext site) throws IOException;
+    interface Procedure {
+        /** Runs the measurements and adds their results to {@code context}. */
+        void run(ExperimentContext context) throws IOException;
     }
 
-    static Experiment headline(String name, Measuring measuring) {
-        return new Experiment(name, Extent.HEADLINE, ZOOKEEPERS, measuring);
+    static Experiment headline(String name, Procedure procedure) {
+        return new Experiment(name, Extent.HEADLINE, ZOOKEEPERS, procedure);
     }
 
-    static Experiment full(String name, Measuring measuring) {
-        return new Experiment(name, Extent.FULL, ZOOKEEPERS, measuring);
+    static Experiment full(String name, Procedure procedure) {
+        return new Experiment(name, Extent.FULL, ZOOKEEPERS, procedure);
     }
 
-    static Experiment curve(String name, Measuring measuring) {
-        return new Experiment(name, Extent.CURVE, ZOOKEEPERS, measuring);
+    static Experiment curve(String name, Procedure procedure) {
+        return new Experiment(name, Extent.CURVE, ZOOKEEPERS, procedure);
     }
 }

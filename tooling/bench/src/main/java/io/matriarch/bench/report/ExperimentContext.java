@@ -16,22 +16,22 @@ import java.util.List;
 
 /** The context of one run of an experiment: its directory, the implementation under test, and the results so far. */
 final class ExperimentContext {
-    static final Duration BOUND = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int QUICK_DIVISOR = 50;
 
     private final Path directory;
-    private final Implementation contestant;
+    private final Implementation implementation;
     private final boolean isQuick;
     private final List<Value> values = new ArrayList<>();
 
-    ExperimentContext(Path directory, Implementation contestant, boolean isQuick) {
+    ExperimentContext(Path directory, Implementation implementation, boolean isQuick) {
         this.directory = directory;
-        this.contestant = contestant;
+        this.implementation = implementation;
         this.isQuick = isQuick;
     }
 
-    Implementation contestant() {
-        return contestant;
+    Implementation implementation() {
+        return implementation;
     }
 
     Path directory() {
@@ -54,22 +54,22 @@ final class ExperimentContext {
 
     /** Returns the ensemble options that all experiments use. The heap must be large enough for the tree. */
     EnsembleOptions options(int servers, int heapMegabytes) {
-        return EnsembleOptions.of(directory, contestant.flavor(), servers)
+        return EnsembleOptions.of(directory, implementation.flavor(), servers)
                 .withHeapMegabytes(heapMegabytes)
                 .withApacheLogLevel("WARN");
     }
 
     /** Starts an ensemble and waits until it is serving. The timeout is long, to allow for a busy machine. */
     EnsembleProcess start(EnsembleOptions options) {
-        return EnsembleProcess.start(options, BOUND);
+        return EnsembleProcess.start(options, TIMEOUT);
     }
 
-    void add(ReportMetric figure, double value) {
-        add(figure, 0, value, 0);
+    void add(ReportMetric metric, double value) {
+        add(metric, 0, value, 0);
     }
 
-    void add(ReportMetric figure, double at, double value, double cpuMicros) {
-        values.add(new Value(figure, at, value, cpuMicros));
+    void add(ReportMetric metric, double at, double value, double cpuMicros) {
+        values.add(new Value(metric, at, value, cpuMicros));
     }
 
     /** The throughput of a load, and the server CPU time per operation. */
@@ -88,16 +88,16 @@ final class ExperimentContext {
     }
 
     /** Warms up and then measures a continuous load. */
-    static Rate rate(EnsembleProcess servers, Swarm swarm, RequestGenerator question, int window, Duration time)
+    static Rate rate(EnsembleProcess servers, Swarm swarm, RequestGenerator requests, int window, Duration time)
             throws IOException {
-        swarm.load(question, window, time.dividedBy(3), Duration.ZERO);
+        swarm.load(requests, window, time.dividedBy(3), Duration.ZERO);
         double before = cpuMicros(servers);
-        LoadResult result = swarm.load(question, window, Duration.ZERO, time);
+        LoadResult result = swarm.load(requests, window, Duration.ZERO, time);
         return Rate.of(result, cpuMicros(servers) - before);
     }
 
-    void addRate(ReportMetric figure, double at, Rate rate) {
-        add(figure, at, rate.result().perSecond(), rate.cpuMicros());
+    void addRate(ReportMetric metric, double at, Rate rate) {
+        add(metric, at, rate.result().perSecond(), rate.cpuMicros());
     }
 
     static double cpuMicros(EnsembleProcess ensemble) {

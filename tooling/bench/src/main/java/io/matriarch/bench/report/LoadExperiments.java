@@ -38,139 +38,143 @@ final class LoadExperiments {
     static List<Experiment> all() {
         return List.of(
                 Experiment.headline("young-writes", LoadExperiments::firstWrites),
-                Experiment.headline("young-load", LoadExperiments::youngLoad),
-                Experiment.headline("young-sessions", LoadExperiments::youngSessions),
+                Experiment.headline("young-load", LoadExperiments::coldLoad),
+                Experiment.headline("young-sessions", LoadExperiments::coldSessions),
                 Experiment.headline("warm", LoadExperiments::warm),
-                Experiment.full("kill-5", site -> kill(site, 5, ReportMetric.KILL_5)));
+                Experiment.full("kill-5", context -> kill(context, 5, ReportMetric.KILL_5)));
     }
 
-    private static void firstWrites(ExperimentContext site) throws IOException {
-        try (EnsembleProcess ensemble = EnsembleProcess.create(site.options(3, HEAP_MEGABYTES))) {
+    private static void firstWrites(ExperimentContext context) throws IOException {
+        try (EnsembleProcess ensemble = EnsembleProcess.create(context.options(3, HEAP_MEGABYTES))) {
             try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
-                Outage outage = probe.measure(ensemble::startAll, ExperimentContext.BOUND);
-                site.add(ReportMetric.COLD_START, millis(outage.ofServing()));
+                Outage outage = probe.measure(ensemble::startAll, ExperimentContext.TIMEOUT);
+                context.add(ReportMetric.COLD_START, millis(outage.ofServing()));
             }
-            ensemble.awaitServing(ExperimentContext.BOUND);
+            ensemble.awaitServing(ExperimentContext.TIMEOUT);
             List<double[]> batches = FirstWrites.measure(
                     ensemble.server(1).clientAddress(), FIRST_WRITES.size(), FIRST_WRITES_EACH, PAYLOAD_BYTES);
             for (int i = 0; i < batches.size(); i++) {
-                site.add(FIRST_WRITES.get(i), Statistics.of(batches.get(i)).median());
+                context.add(FIRST_WRITES.get(i), Statistics.of(batches.get(i)).median());
             }
         }
     }
 
-    private static void youngLoad(ExperimentContext site) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES));
+    private static void coldLoad(ExperimentContext context) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, HEAP_MEGABYTES));
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
             RequestGenerator writes = prepare(swarm, 10);
             double before = ExperimentContext.cpuMicros(ensemble);
-            LoadResult result = swarm.load(writes, 64, Duration.ZERO, site.time(3));
-            site.addRate(
+            LoadResult result = swarm.load(writes, 64, Duration.ZERO, context.time(3));
+            context.addRate(
                     ReportMetric.YOUNG_WRITES,
                     0,
                     ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 
-    private static void youngSessions(ExperimentContext site) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
+    private static void coldSessions(ExperimentContext context) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, HEAP_MEGABYTES))) {
             double before = ExperimentContext.cpuMicros(ensemble);
             LoadResult result =
-                    new CycleLoad(ensemble.clientAddresses(), ShortSession::use).run(Duration.ZERO, site.time(3));
-            site.addRate(
+                    new CycleLoad(ensemble.clientAddresses(), ShortSession::use).run(Duration.ZERO, context.time(3));
+            context.addRate(
                     ReportMetric.YOUNG_SESSIONS,
                     0,
                     ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 
-    private static void warm(ExperimentContext site) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
+    private static void warm(ExperimentContext context) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, HEAP_MEGABYTES))) {
             List<InetSocketAddress> addresses = ensemble.clientAddresses();
             try (Swarm swarm = new Swarm(addresses, 16, BIG_BUFFER_BYTES)) {
                 RequestGenerator writes = prepare(swarm, 10);
-                swarm.load(writes, 64, site.time(4), Duration.ZERO);
-                site.addRate(ReportMetric.WRITES, 0, ExperimentContext.rate(ensemble, swarm, writes, 64, site.time(3)));
-                site.addRate(
-                        ReportMetric.READS, 0, ExperimentContext.rate(ensemble, swarm, question(0), 64, site.time(3)));
-                site.addRate(
-                        ReportMetric.MIX, 0, ExperimentContext.rate(ensemble, swarm, question(1), 64, site.time(3)));
+                swarm.load(writes, 64, context.time(4), Duration.ZERO);
+                context.addRate(
+                        ReportMetric.WRITES, 0, ExperimentContext.rate(ensemble, swarm, writes, 64, context.time(3)));
+                context.addRate(
+                        ReportMetric.READS,
+                        0,
+                        ExperimentContext.rate(ensemble, swarm, requests(0), 64, context.time(3)));
+                context.addRate(
+                        ReportMetric.MIX, 0, ExperimentContext.rate(ensemble, swarm, requests(1), 64, context.time(3)));
             }
             try (Swarm eight = new Swarm(addresses, 8)) {
-                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, eight, question(10), 1, site.time(3));
-                site.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
-                site.add(ReportMetric.ONE_WRITE_8_P99, rate.result().latencyMillis(99));
-                freshReads(site, ensemble, eight);
+                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, eight, requests(10), 1, context.time(3));
+                context.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                context.add(ReportMetric.ONE_WRITE_8_P99, rate.result().latencyMillis(99));
+                linearizableReads(context, ensemble, eight);
             }
             try (Swarm one = new Swarm(addresses, 1)) {
-                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, one, question(10), 1, site.time(3));
-                site.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, one, requests(10), 1, context.time(3));
+                context.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
             }
-            kills(site, ensemble, ReportMetric.KILL_3);
+            kills(context, ensemble, ReportMetric.KILL_3);
         }
     }
 
     /** Matriarch has linearizable reads on every server. ZooKeeper's closest equivalent is a sync followed by a read. */
-    private static void freshReads(ExperimentContext site, EnsembleProcess ensemble, Swarm clients) throws IOException {
-        site.addRate(
+    private static void linearizableReads(ExperimentContext context, EnsembleProcess ensemble, Swarm clients)
+            throws IOException {
+        context.addRate(
                 ReportMetric.ORDINARY_READS,
                 0,
-                ExperimentContext.rate(ensemble, clients, question(0), 1, site.time(2)));
-        if (site.contestant() == Implementation.MATRIARCH) {
-            clients.serve(RequestGenerator.linearizableReads(), 1, ExperimentContext.BOUND);
-            site.addRate(
+                ExperimentContext.rate(ensemble, clients, requests(0), 1, context.time(2)));
+        if (context.implementation() == Implementation.MATRIARCH) {
+            clients.serve(RequestGenerator.linearizableReads(), 1, ExperimentContext.TIMEOUT);
+            context.addRate(
                     ReportMetric.FRESH_READS,
                     0,
-                    ExperimentContext.rate(ensemble, clients, question(0), 1, site.time(2)));
+                    ExperimentContext.rate(ensemble, clients, requests(0), 1, context.time(2)));
         } else {
             ExperimentContext.Rate pairs = ExperimentContext.rate(
-                    ensemble, clients, RequestGenerator.syncAndRead("/load/c0"), 1, site.time(2));
-            site.add(ReportMetric.FRESH_READS, 0, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
+                    ensemble, clients, RequestGenerator.syncAndRead("/load/c0"), 1, context.time(2));
+            context.add(ReportMetric.FRESH_READS, 0, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
         }
     }
 
-    private static void kill(ExperimentContext site, int servers, ReportMetric figure) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(servers, SMALL_HEAP_MEGABYTES))) {
+    private static void kill(ExperimentContext context, int servers, ReportMetric metric) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(servers, SMALL_HEAP_MEGABYTES))) {
             try (Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
-                swarm.load(prepare(swarm, 10), 64, site.time(4), Duration.ZERO);
+                swarm.load(prepare(swarm, 10), 64, context.time(4), Duration.ZERO);
             }
-            kills(site, ensemble, figure);
+            kills(context, ensemble, metric);
         }
     }
 
-    private static void kills(ExperimentContext site, EnsembleProcess ensemble, ReportMetric figure)
+    private static void kills(ExperimentContext context, EnsembleProcess ensemble, ReportMetric metric)
             throws IOException {
         for (int i = 0; i < KILLS; i++) {
             ServerProcess leader = ensemble.leader();
             try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), 2)) {
-                probe.connect(ExperimentContext.BOUND);
-                site.add(
-                        figure,
-                        millis(probe.measure(leader::signalKill, ExperimentContext.BOUND)
+                probe.connect(ExperimentContext.TIMEOUT);
+                context.add(
+                        metric,
+                        millis(probe.measure(leader::signalKill, ExperimentContext.TIMEOUT)
                                 .ofServing()));
             }
             leader.kill();
             leader.start();
-            ensemble.awaitServing(ExperimentContext.BOUND);
+            ensemble.awaitServing(ExperimentContext.TIMEOUT);
             try (Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
                 // Warm up the server that was just restarted, because production servers have run for longer.
-                swarm.load(question(10), 16, site.time(1), Duration.ZERO);
+                swarm.load(requests(10), 16, context.time(1), Duration.ZERO);
             }
         }
     }
 
     /** Creates the znodes for the load and returns its request generator. */
     static RequestGenerator prepare(Swarm swarm, int writesInTen) throws IOException {
-        swarm.serve(RequestGenerator.create("/load", 0), 1, ExperimentContext.BOUND);
+        swarm.serve(RequestGenerator.create("/load", 0), 1, ExperimentContext.TIMEOUT);
         swarm.serve(
                 (client, number) -> RequestGenerator.create("/load/c" + number, PAYLOAD_BYTES)
                         .frame(client, number),
                 ZNODES,
-                ExperimentContext.BOUND);
-        return question(writesInTen);
+                ExperimentContext.TIMEOUT);
+        return requests(writesInTen);
     }
 
-    static RequestGenerator question(int writesInTen) {
+    static RequestGenerator requests(int writesInTen) {
         return RequestGenerator.mix("/load", ZNODES, PAYLOAD_BYTES, writesInTen);
     }
 

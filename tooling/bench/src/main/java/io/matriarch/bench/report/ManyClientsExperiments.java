@@ -30,21 +30,21 @@ final class ManyClientsExperiments {
                 Experiment.full("memory-watches", ManyClientsExperiments::watches));
     }
 
-    private static void manyClients(ExperimentContext site) throws IOException {
+    private static void manyClients(ExperimentContext context) throws IOException {
         RequestGenerator join = RequestGenerator.join("/clients");
-        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+        try (EnsembleProcess ensemble = context.start(context.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(ensemble.clientAddresses(), 1);
-                Swarm clients = new Swarm(ensemble.clientAddresses(), site.size(CLIENTS))) {
-            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
+                Swarm clients = new Swarm(ensemble.clientAddresses(), context.size(CLIENTS))) {
+            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.TIMEOUT);
             double before = ExperimentContext.cpuMicros(ensemble);
-            double opened = clients.serve(join, 2, ExperimentContext.BOUND);
-            site.add(
+            double opened = clients.serve(join, 2, ExperimentContext.TIMEOUT);
+            context.add(
                     ReportMetric.CROWD_OPENED,
                     0,
                     opened,
-                    (ExperimentContext.cpuMicros(ensemble) - before) / site.size(CLIENTS));
+                    (ExperimentContext.cpuMicros(ensemble) - before) / context.size(CLIENTS));
             for (int change = 1; change <= CHANGES; change++) {
-                site.add(ReportMetric.FAN_OUT, notifyWatchers(clients, writer, change));
+                context.add(ReportMetric.FAN_OUT, notifyWatchers(clients, writer, change));
             }
             clients.leave();
             writer.leave();
@@ -52,8 +52,9 @@ final class ManyClientsExperiments {
             ensemble.servers().forEach(ServerProcess::kill);
             ensemble.startAll();
             // Every client must resume its session. A lost session fails the benchmark.
-            double back = clients.serve(join, 2, ExperimentContext.BOUND);
-            site.add(ReportMetric.CROWD_BACK, 0, back, ExperimentContext.cpuMicros(ensemble) / site.size(CLIENTS));
+            double back = clients.serve(join, 2, ExperimentContext.TIMEOUT);
+            context.add(
+                    ReportMetric.CROWD_BACK, 0, back, ExperimentContext.cpuMicros(ensemble) / context.size(CLIENTS));
         }
     }
 
@@ -63,28 +64,28 @@ final class ManyClientsExperiments {
      * @return the milliseconds from the write until the last notification
      */
     static double notifyWatchers(Swarm clients, Swarm writer, int change) throws IOException {
-        clients.serve(RequestGenerator.watch("/clients"), 1, ExperimentContext.BOUND);
+        clients.serve(RequestGenerator.watch("/clients"), 1, ExperimentContext.TIMEOUT);
         long startNanos = System.nanoTime();
-        writer.serve(RequestGenerator.write("/clients", 0), 1, ExperimentContext.BOUND);
-        clients.awaitNotifications(change, ExperimentContext.BOUND);
+        writer.serve(RequestGenerator.write("/clients", 0), 1, ExperimentContext.TIMEOUT);
+        clients.awaitNotifications(change, ExperimentContext.TIMEOUT);
         return (System.nanoTime() - startNanos) / 1e6;
     }
 
-    private static void sessions(ExperimentContext site) throws IOException {
-        int count = site.size(IDLE_SESSIONS);
+    private static void sessions(ExperimentContext context) throws IOException {
+        int count = context.size(IDLE_SESSIONS);
         RequestGenerator nothing = RequestGenerator.watch("/");
-        try (EnsembleProcess ensemble = touched(site);
+        try (EnsembleProcess ensemble = touched(context);
                 Swarm first = new Swarm(ensemble.clientAddresses(), Math.max(1, count / 10));
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), count)) {
             // Exclude the one-time allocations caused by the first sessions.
-            first.serve(nothing, 0, ExperimentContext.BOUND);
+            first.serve(nothing, 0, ExperimentContext.TIMEOUT);
             becomeIdle();
             LiveMemory before = LiveMemory.of(ensemble.server(1));
-            swarm.serve(nothing, 0, ExperimentContext.BOUND);
+            swarm.serve(nothing, 0, ExperimentContext.TIMEOUT);
             becomeIdle();
             LiveMemory after = LiveMemory.of(ensemble.server(1));
-            site.add(ReportMetric.SESSION_BYTES, (after.heapBytes() - before.heapBytes()) / (double) count);
-            site.add(
+            context.add(ReportMetric.SESSION_BYTES, (after.heapBytes() - before.heapBytes()) / (double) count);
+            context.add(
                     ReportMetric.SESSION_OUTSIDE_BYTES,
                     Math.max(0, after.residentBytes() - before.residentBytes()) / (double) count);
         }
@@ -101,35 +102,36 @@ final class ManyClientsExperiments {
     }
 
     /** A hundred clients watch the same ten thousand znodes. */
-    private static void watches(ExperimentContext site) throws IOException {
-        int znodes = site.size(WATCHES) / WATCHERS;
-        try (EnsembleProcess ensemble = touched(site);
+    private static void watches(ExperimentContext context) throws IOException {
+        int znodes = context.size(WATCHES) / WATCHERS;
+        try (EnsembleProcess ensemble = touched(context);
                 Swarm writer = new Swarm(ensemble.clientAddresses(), 1, LoadExperiments.BIG_BUFFER_BYTES);
                 Swarm watchers = new Swarm(ensemble.clientAddresses(), WATCHERS, LoadExperiments.BIG_BUFFER_BYTES)) {
-            writer.serve(RequestGenerator.createEach("/watched"), 1, ExperimentContext.BOUND);
+            writer.serve(RequestGenerator.createEach("/watched"), 1, ExperimentContext.TIMEOUT);
             writer.serve(
-                    RequestGenerator.createChildren("/watched", MULTI, 0), znodes / MULTI, ExperimentContext.BOUND);
-            watchers.serve(RequestGenerator.watch("/"), 1, ExperimentContext.BOUND);
+                    RequestGenerator.createChildren("/watched", MULTI, 0), znodes / MULTI, ExperimentContext.TIMEOUT);
+            watchers.serve(RequestGenerator.watch("/"), 1, ExperimentContext.TIMEOUT);
             LiveMemory before = LiveMemory.of(ensemble.server(1));
-            watchers.serve(RequestGenerator.watchChildren("/watched0"), znodes, 64, ExperimentContext.BOUND);
+            watchers.serve(RequestGenerator.watchChildren("/watched0"), znodes, 64, ExperimentContext.TIMEOUT);
             LiveMemory after = LiveMemory.of(ensemble.server(1));
-            site.add(ReportMetric.WATCH_BYTES, (after.heapBytes() - before.heapBytes()) / ((double) znodes * WATCHERS));
+            context.add(
+                    ReportMetric.WATCH_BYTES, (after.heapBytes() - before.heapBytes()) / ((double) znodes * WATCHERS));
         }
     }
 
-    private static EnsembleProcess touched(ExperimentContext site) {
-        return site.start(site.options(1, LoadExperiments.HEAP_MEGABYTES).withJvmFlag(LiveMemory.TOUCH));
+    private static EnsembleProcess touched(ExperimentContext context) {
+        return context.start(context.options(1, LoadExperiments.HEAP_MEGABYTES).withJvmFlag(LiveMemory.TOUCH));
     }
 
     /** Measures one point of the curve: the time to notify this number of watchers. */
-    static void watchersCurve(ExperimentContext site, int watchers) throws IOException {
-        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+    static void watchersCurve(ExperimentContext context, int watchers) throws IOException {
+        try (EnsembleProcess ensemble = context.start(context.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(ensemble.clientAddresses(), 1);
                 Swarm clients = new Swarm(ensemble.clientAddresses(), watchers)) {
-            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
-            writer.load(RequestGenerator.write("/clients", 0), 1, site.time(2), Duration.ZERO);
+            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.TIMEOUT);
+            writer.load(RequestGenerator.write("/clients", 0), 1, context.time(2), Duration.ZERO);
             for (int change = 1; change <= CHANGES; change++) {
-                site.add(ReportMetric.CURVE_WATCHES, watchers, notifyWatchers(clients, writer, change), 0);
+                context.add(ReportMetric.CURVE_WATCHES, watchers, notifyWatchers(clients, writer, change), 0);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.matriarch.bench.report;
 import io.matriarch.bench.etcd.EtcdEnsemble;
 import io.matriarch.bench.report.html.Notes;
 import io.matriarch.bench.report.html.Page;
-import io.matriarch.bench.report.result.Outcome;
+import io.matriarch.bench.report.result.ExperimentResult;
 import io.matriarch.bench.report.result.ResultStore;
 import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
@@ -34,7 +34,7 @@ public final class ReportRun {
     private final ResultStore store;
     private final Consumer<String> progress;
 
-    private record Subject(Experiment experiment, Implementation contestant) {}
+    private record Subject(Experiment experiment, Implementation implementation) {}
 
     /**
      * The settings of a report.
@@ -78,33 +78,33 @@ public final class ReportRun {
     public boolean run() throws IOException, InterruptedException {
         List<List<Subject>> comparisons =
                 experiments(settings.etcd()).stream().map(this::subjects).toList();
-        List<Outcome> outcomes = new ArrayList<>();
+        List<ExperimentResult> outcomes = new ArrayList<>();
         Runner.ofGroups(comparisons)
                 .rounds(settings.runs())
                 .alternating()
                 .dataIn(settings.dataDirectory(), false)
                 .run(turn -> {
                     if (isMissing(turn.subject(), turn.round())) {
-                        Outcome outcome = measure(turn);
+                        ExperimentResult outcome = measure(turn);
                         outcomes.add(outcome);
-                        store.keep(outcome);
+                        store.save(outcome);
                         writePage();
                     }
                 });
         writePage();
-        return outcomes.stream().allMatch(Outcome::isSound);
+        return outcomes.stream().allMatch(ExperimentResult::isSuccessful);
     }
 
     private List<Subject> subjects(Experiment experiment) {
-        return experiment.of().stream()
+        return experiment.implementations().stream()
                 .map(each -> new Subject(experiment, each))
                 .toList();
     }
 
     private boolean isMissing(Subject subject, int run) throws IOException {
         return isWanted(subject.experiment(), run)
-                && isHere(subject.contestant())
-                && !store.has(subject.experiment().name(), subject.contestant(), run, settings.isQuick());
+                && isAvailable(subject.implementation())
+                && !store.has(subject.experiment().name(), subject.implementation(), run, settings.isQuick());
     }
 
     private static List<Experiment> experiments(@Nullable Path etcd) {
@@ -130,52 +130,52 @@ public final class ReportRun {
         };
     }
 
-    private boolean isHere(Implementation contestant) {
-        return contestant == Implementation.ETCD
+    private boolean isAvailable(Implementation implementation) {
+        return implementation == Implementation.ETCD
                 ? settings.flavors().size() == Flavor.values().length && EtcdEnsemble.isInstalled(settings.etcd())
-                : settings.flavors().contains(contestant.flavor());
+                : settings.flavors().contains(implementation.flavor());
     }
 
     /** A failure is part of the outcome, which also keeps the values that were measured before it. */
-    private Outcome measure(Turn<Subject> turn) throws IOException {
+    private ExperimentResult measure(Turn<Subject> turn) throws IOException {
         Experiment experiment = turn.subject().experiment();
-        Implementation contestant = turn.subject().contestant();
+        Implementation implementation = turn.subject().implementation();
         int run = turn.round();
-        progress.accept("run " + run + ", " + experiment.name() + ", " + contestant.label());
-        ExperimentContext site = new ExperimentContext(turn.directory(), contestant, settings.isQuick());
+        progress.accept("run " + run + ", " + experiment.name() + ", " + implementation.label());
+        ExperimentContext context = new ExperimentContext(turn.directory(), implementation, settings.isQuick());
         Instant started = Instant.now();
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         String failure = "";
         try {
-            experiment.measuring().run(site);
+            experiment.procedure().run(context);
         } catch (IOException | RuntimeException e) {
             failure = e.getMessage() == null ? e.toString() : e.getMessage();
             progress.accept("  failed: " + failure);
         }
-        for (Value value : site.values()) {
+        for (Value value : context.values()) {
             String at = value.at() == 0 ? "" : String.format(Locale.ROOT, " (%,.0f)", value.at());
             progress.accept(PROGRESS.row(
                     String.format(Locale.ROOT, "%,.2f", value.value()),
-                    value.figure().unit(),
-                    value.figure().title() + at));
+                    value.metric().unit(),
+                    value.metric().title() + at));
         }
-        return new Outcome(
+        return new ExperimentResult(
                 experiment.name(),
-                contestant,
+                implementation,
                 run,
                 settings.isQuick(),
                 started.truncatedTo(ChronoUnit.SECONDS).toString(),
                 started.until(Instant.now(), ChronoUnit.MILLIS) / 1e3,
                 load,
-                site.values(),
+                context.values(),
                 failure);
     }
 
     private void writePage() throws IOException {
         Page page = new Page(settings.machine(), Notes.read(), store.all());
         Files.writeString(settings.directory().resolve("index.html"), page.html());
-        for (Map.Entry<String, String> picture : page.pictures().entrySet()) {
-            Files.writeString(settings.directory().resolve(picture.getKey() + ".svg"), picture.getValue());
+        for (Map.Entry<String, String> chart : page.charts().entrySet()) {
+            Files.writeString(settings.directory().resolve(chart.getKey() + ".svg"), chart.getValue());
         }
     }
 }

@@ -30,7 +30,7 @@ final class TreeExperiments {
     /** A snapshot file is considered complete when it has not grown for this many steps. */
     private static final int STILL_STEPS = 4;
 
-    private static final long BOUND_NANOS = Duration.ofMinutes(3).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofMinutes(3).toNanos();
 
     private TreeExperiments() {}
 
@@ -47,66 +47,66 @@ final class TreeExperiments {
         return List.of(
                 Experiment.headline(
                         "tree-200k",
-                        site -> tree(
-                                site,
+                        context -> tree(
+                                context,
                                 200_000,
                                 new TargetMetrics(ReportMetric.RESTART_200K, ReportMetric.ZNODE_BYTES, false, 0))),
                 Experiment.full(
                         "tree-1m",
-                        site -> tree(
-                                site,
+                        context -> tree(
+                                context,
                                 1_000_000,
                                 new TargetMetrics(ReportMetric.RESTART_1M, ReportMetric.ZNODE_BYTES_1M, true, 0))),
                 Experiment.full("tree-real", TreeExperiments::realShape));
     }
 
     /** Measures a tree with a few parents and znodes of 100 bytes. */
-    static void tree(ExperimentContext site, int znodes, TargetMetrics shown) throws IOException {
-        int each = Math.min(MULTI, Math.max(1, site.size(znodes) / PARENTS));
+    static void tree(ExperimentContext context, int znodes, TargetMetrics shown) throws IOException {
+        int each = Math.min(MULTI, Math.max(1, context.size(znodes) / PARENTS));
         RequestGenerator children = RequestGenerator.createChildren("/tree", each, ZNODE_BYTES);
-        measure(site, znodes, new Filling(RequestGenerator.createEach("/tree"), children, each), shown);
+        measure(context, znodes, new Filling(RequestGenerator.createEach("/tree"), children, each), shown);
     }
 
-    private static void realShape(ExperimentContext site) throws IOException {
+    private static void realShape(ExperimentContext context) throws IOException {
         Filling filling = new Filling(RealisticTree.top(), new RealisticTree(PARENTS), RealisticTree.EACH);
         measure(
-                site,
+                context,
                 1_000_000,
                 filling,
                 new TargetMetrics(ReportMetric.RESTART_REAL, ReportMetric.ZNODE_BYTES_REAL, false, 0));
     }
 
     /** Fills a server and restarts it twice. It writes a snapshot after the first restart and loads it in the second. */
-    private static void measure(ExperimentContext site, int znodes, Filling filling, TargetMetrics shown)
+    private static void measure(ExperimentContext context, int znodes, Filling filling, TargetMetrics shown)
             throws IOException {
-        int rounds = Math.max(1, site.size(znodes) / (PARENTS * filling.each()));
+        int rounds = Math.max(1, context.size(znodes) / (PARENTS * filling.each()));
         int heapMegabytes = Math.max(LoadExperiments.HEAP_MEGABYTES, (int) (znodes / 1_000_000.0 * 1024));
-        try (EnsembleProcess ensemble = site.start(site.options(1, heapMegabytes))) {
+        try (EnsembleProcess ensemble = context.start(context.options(1, heapMegabytes))) {
             ServerProcess server = ensemble.server(1);
             LiveMemory before = LiveMemory.of(server);
             try (Swarm writers = new Swarm(ensemble.clientAddresses(), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
-                writers.serve(filling.top(), 1, ExperimentContext.BOUND);
-                writers.serve(filling.znodes(), rounds, ExperimentContext.BOUND);
+                writers.serve(filling.top(), 1, ExperimentContext.TIMEOUT);
+                writers.serve(filling.znodes(), rounds, ExperimentContext.TIMEOUT);
             }
             LiveMemory after = LiveMemory.of(server);
             double created = (double) PARENTS * filling.each() * rounds;
-            site.add(shown.memory(), shown.at(), (after.heapBytes() - before.heapBytes()) / created, 0);
+            context.add(shown.memory(), shown.at(), (after.heapBytes() - before.heapBytes()) / created, 0);
 
             server.kill();
             Files.writeString(
                     server.directory().resolve("zoo.cfg"), "snapCount=" + SNAP_COUNT + "\n", StandardOpenOption.APPEND);
             server.start();
-            server.awaitServing(ExperimentContext.BOUND);
+            server.awaitServing(ExperimentContext.TIMEOUT);
             double pause = longestWaitDuringSnapshot(server);
             if (shown.isPauseShown()) {
-                site.add(ReportMetric.SNAPSHOT_PAUSE, pause);
+                context.add(ReportMetric.SNAPSHOT_PAUSE, pause);
             }
 
             server.kill();
             try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
                 Duration restart =
-                        probe.measure(server::start, ExperimentContext.BOUND).ofServing();
-                site.add(shown.restart(), shown.at(), LoadExperiments.millis(restart), 0);
+                        probe.measure(server::start, ExperimentContext.TIMEOUT).ofServing();
+                context.add(shown.restart(), shown.at(), LoadExperiments.millis(restart), 0);
             }
         }
     }
@@ -114,17 +114,17 @@ final class TreeExperiments {
     /** Writes sequentially until a new snapshot is complete. The first writes are excluded, because they run on cold code. */
     private static double longestWaitDuringSnapshot(ServerProcess server) throws IOException {
         try (Swarm writer = new Swarm(List.of(server.clientAddress()), 1)) {
-            writer.serve(RequestGenerator.create("/writer", 0), 1, ExperimentContext.BOUND);
+            writer.serve(RequestGenerator.create("/writer", 0), 1, ExperimentContext.TIMEOUT);
             RequestGenerator write = RequestGenerator.write("/writer", 0);
-            writer.serve(write, WARM_UP_WRITES, ExperimentContext.BOUND);
+            writer.serve(write, WARM_UP_WRITES, ExperimentContext.TIMEOUT);
             Set<Path> old = snapshots(server);
-            long deadlineNanos = System.nanoTime() + BOUND_NANOS;
+            long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
             double longest = 0;
             long size = 0;
             int still = 0;
             while (still < STILL_STEPS) {
                 if (System.nanoTime() - deadlineNanos >= 0) {
-                    throw new IOException("no snapshot was written within " + Duration.ofNanos(BOUND_NANOS));
+                    throw new IOException("no snapshot was written within " + Duration.ofNanos(TIMEOUT_NANOS));
                 }
                 longest = Math.max(
                         longest, writer.load(write, 1, Duration.ZERO, STEP).latencyMillis(100));

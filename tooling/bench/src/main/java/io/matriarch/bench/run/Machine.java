@@ -12,11 +12,10 @@ import java.util.Locale;
  * Describes the machine that runs the benchmark.
  * @param fileSystem type of the file system that holds the server data; fsync is free on tmpfs
  * @param loadAverage the one-minute load average before the run; negative if unavailable
- * @param forceMicros median time to append 1 KiB to a file on that file system and fsync it
+ * @param fsyncMicros median time to append 1 KiB to a file on that file system and fsync it
  */
-public record Machine(
-        int processors, String system, String java, String fileSystem, double loadAverage, double forceMicros) {
-    private static final int FORCES = 200;
+public record Machine(int cpus, String system, String java, String fileSystem, double loadAverage, double fsyncMicros) {
+    private static final int FSYNCS = 200;
 
     /** Inspects this machine and measures fsync latency in the directory, which is created if missing. */
     public static Machine inspect(Path directory) throws IOException {
@@ -28,7 +27,7 @@ public record Machine(
                 System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
                 Files.getFileStore(directory).type(),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
-                forceMicros(directory));
+                fsyncMicros(directory));
     }
 
     /** Returns a one-line description for the HTML report. */
@@ -36,17 +35,17 @@ public record Machine(
         return String.format(
                 Locale.ROOT,
                 "%d CPUs, %s, %s, %s; fsync latency for a 1 KiB append: %.0f µs",
-                processors,
+                cpus,
                 system,
                 java,
                 fileSystem,
-                forceMicros);
+                fsyncMicros);
     }
 
-    private static double forceMicros(Path directory) throws IOException {
-        double[] micros = new double[FORCES];
+    private static double fsyncMicros(Path directory) throws IOException {
+        double[] micros = new double[FSYNCS];
         try (FsyncProbe file = FsyncProbe.in(directory)) {
-            for (int i = 0; i < FORCES; i++) {
+            for (int i = 0; i < FSYNCS; i++) {
                 micros[i] = file.appendNanos() / 1e3;
             }
         }

@@ -26,16 +26,16 @@ final class CandidateProcessHandle extends CandidateHost {
 
     private final int candidates;
     private final SoakSettings settings;
-    private final LeadershipChecker witness;
+    private final LeadershipChecker checker;
     private final SynchronousQueue<Size> sizes = new SynchronousQueue<>();
     private @Nullable Process process;
 
     CandidateProcessHandle(
-            String name, int candidates, SoakSettings settings, List<Integer> ports, LeadershipChecker witness) {
+            String name, int candidates, SoakSettings settings, List<Integer> ports, LeadershipChecker checker) {
         super(name, ports);
         this.candidates = candidates;
         this.settings = settings;
-        this.witness = witness;
+        this.checker = checker;
     }
 
     @Override
@@ -91,7 +91,7 @@ final class CandidateProcessHandle extends CandidateHost {
             Thread.currentThread().interrupt();
         }
         ChildProcesses.ended(killed);
-        witness.killed(prefix(), at);
+        checker.killed(prefix(), at);
         // The sockets of a killed process close, so the proxies must close their server connections too.
         breakConnections();
     }
@@ -110,12 +110,12 @@ final class CandidateProcessHandle extends CandidateHost {
 
     @Override
     void resign() {
-        tell("resign");
+        send("resign");
     }
 
     @Override
     Size size() throws InterruptedException {
-        tell("size");
+        send("size");
         Size size = sizes.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
         if (size == null) {
             throw new IllegalStateException(name() + " did not respond");
@@ -144,7 +144,7 @@ final class CandidateProcessHandle extends CandidateHost {
         return current;
     }
 
-    private void tell(String command) {
+    private void send(String command) {
         Writer in = running().outputWriter(StandardCharsets.UTF_8);
         try {
             in.write(command + "\n");
@@ -159,7 +159,7 @@ final class CandidateProcessHandle extends CandidateHost {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.endsWith(CandidateProcess.END)) {
                     String whole = line.substring(0, line.length() - CandidateProcess.END.length());
-                    heard(whole.split(" ", 5));
+                    handleLine(whole.split(" ", 5));
                 }
             }
         } catch (IOException e) {
@@ -170,21 +170,21 @@ final class CandidateProcessHandle extends CandidateHost {
     }
 
     /** Handles one output line; see {@link CandidateProcess}. */
-    private void heard(String[] words) throws InterruptedException {
+    private void handleLine(String[] words) throws InterruptedException {
         switch (words[0]) {
             case "hello" -> compareClock(Long.parseLong(words[1]));
             case "leads" ->
-                witness.leads(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
-            case "ceased" -> witness.ceased(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]);
-            case "late" -> witness.writesLate(Long.parseLong(words[1]));
+                checker.leads(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
+            case "ceased" -> checker.ceased(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]);
+            case "late" -> checker.writesLate(Long.parseLong(words[1]));
             case "size" -> sizes.put(new Size(Long.parseLong(words[1]), Integer.parseInt(words[2])));
-            default -> witness.cannotJudge(name() + " printed an unknown line: " + String.join(" ", words));
+            default -> checker.cannotJudge(name() + " printed an unknown line: " + String.join(" ", words));
         }
     }
 
     private void compareClock(long nanos) {
         if (Math.abs(System.nanoTime() - nanos) > CLOCK_DIFFERENCE_NANOS) {
-            witness.cannotJudge("the processes on this machine do not share System.nanoTime");
+            checker.cannotJudge("the processes on this machine do not share System.nanoTime");
         }
     }
 }

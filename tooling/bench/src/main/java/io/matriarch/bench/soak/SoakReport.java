@@ -12,21 +12,21 @@ import java.util.TreeMap;
 /**
  * The result of a soak test.
  * @param faults the injected faults
- * @param interregna all periods without a leader, except a final one that did not end
+ * @param leaderlessPeriods all periods without a leader, except a final one that did not end
  * @param endNanos the end of the test
- * @param isWhole whether all candidates had rejoined and one was leader at the end
- * @param lineSize the number of candidates at the end
+ * @param hasRecovered whether all candidates had rejoined and one was leader at the end
+ * @param candidateCount the number of candidates at the end
  * @param process the resource usage of the candidate process that is never killed, at the start and at the end
  * @param servers the total resource usage of the servers, at the start and at the end
  */
 public record SoakReport(
         SoakSettings settings,
-        LeadershipChecker witness,
+        LeadershipChecker checker,
         SoakFaultInjector faults,
-        List<LeaderlessPeriod> interregna,
+        List<LeaderlessPeriod> leaderlessPeriods,
         long endNanos,
-        boolean isWhole,
-        int lineSize,
+        boolean hasRecovered,
+        int candidateCount,
         Growth<CandidateHost.Size> process,
         Growth<Optional<Footprint>> servers) {
     /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
@@ -46,10 +46,10 @@ public record SoakReport(
 
     /** Returns one message per failed check. */
     public List<String> failures() {
-        List<String> failures = new ArrayList<>(witness.violations());
+        List<String> failures = new ArrayList<>(checker.violations());
         failures.addAll(faults.ended());
         long bound = settings.bound().toNanos();
-        for (LeaderlessPeriod each : interregna) {
+        for (LeaderlessPeriod each : leaderlessPeriods) {
             if (each.quietNanos() > bound) {
                 failures.add(String.format(
                         Locale.ROOT,
@@ -60,10 +60,10 @@ public record SoakReport(
                         each.reason()));
             }
         }
-        if (!isWhole) {
-            failures.add("at the end, " + lineSize + " of " + settings.candidates()
+        if (!hasRecovered) {
+            failures.add("at the end, " + candidateCount + " of " + settings.candidates()
                     + " candidates were in the queue; leader: "
-                    + witness.leader().orElse("none"));
+                    + checker.leader().orElse("none"));
         }
         if (process.after().threads() > process.before().threads() + MORE_THREADS
                 || process.after().heapBytes() > process.before().heapBytes() + MORE_HEAP_BYTES) {
@@ -97,26 +97,27 @@ public record SoakReport(
     /** Returns a human-readable summary, which ends with the verdict. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        List<LeadershipPeriod> leaderships = witness.leaderships();
-        long changes = interregna.stream().filter(i -> !i.isSameCandidate()).count();
+        List<LeadershipPeriod> leaderships = checker.leaderships();
+        long changes =
+                leaderlessPeriods.stream().filter(i -> !i.isSameCandidate()).count();
         line(text, "leaderships", "%d, including %d changes to another candidate", leaderships.size(), changes);
         line(
                 text,
                 "violations",
                 "%d (overlapping leaders, or a decreasing fencing token)",
-                witness.violations().size());
+                checker.violations().size());
         line(
                 text,
                 "writes",
                 "%d accepted, %d rejected because a later leader wrote first",
-                witness.counter(),
-                witness.overtaken());
+                checker.counter(),
+                checker.overtaken());
         line(
                 text,
                 "stale writes",
                 "%d of %d rejected; the rest arrived before a later leader wrote",
-                witness.lateRefused(),
-                witness.lateRefused() + witness.lateTaken());
+                checker.lateRefused(),
+                checker.lateRefused() + checker.lateTaken());
         line(text, "without leader", "%s", longest());
         gaps().forEach((reason, millis) -> line(
                 text,
@@ -153,9 +154,11 @@ public record SoakReport(
     }
 
     private String longest() {
-        long longest =
-                interregna.stream().mapToLong(LeaderlessPeriod::nanos).max().orElse(0);
-        long quiet = interregna.stream()
+        long longest = leaderlessPeriods.stream()
+                .mapToLong(LeaderlessPeriod::nanos)
+                .max()
+                .orElse(0);
+        long quiet = leaderlessPeriods.stream()
                 .mapToLong(LeaderlessPeriod::quietNanos)
                 .max()
                 .orElse(0);
@@ -173,7 +176,7 @@ public record SoakReport(
      */
     private Map<String, List<Double>> gaps() {
         Map<String, List<Double>> gaps = new TreeMap<>();
-        for (LeaderlessPeriod each : interregna) {
+        for (LeaderlessPeriod each : leaderlessPeriods) {
             if (each.disturbances() == 0) {
                 String reason = each.reason().isEmpty() ? "unknown reason" : each.reason();
                 gaps.computeIfAbsent(reason, r -> new ArrayList<>()).add(each.nanos() / 1e6);

@@ -20,7 +20,7 @@ final class ContinuousTop {
 
     private ContinuousTop() {}
 
-    static LoadResult during(List<InetSocketAddress> servers, BenchRun.Activity workload) throws IOException {
+    static LoadResult during(List<InetSocketAddress> servers, WorkloadRound.Activity workload) throws IOException {
         AtomicBoolean isDone = new AtomicBoolean();
         ExecutorService threads = Executors.newCachedThreadPool();
         try {

@@ -22,7 +22,7 @@ final class LeadershipTransferRun {
     /** Many times the duration of a transfer. Writes that are still in flight afterward are measured too. */
     private static final Duration MEASURED = Duration.ofMillis(300);
 
-    private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Load WRITES = new Load(Load.Kind.WRITE, 1);
 
     private final EnsembleProcess ensemble;
@@ -41,24 +41,24 @@ final class LeadershipTransferRun {
         ServerProcess leader = ensemble.leader();
         ServerProcess next =
                 ensemble.server(1 + leader.sid() % ensemble.servers().size());
-        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<String> pendingResponse = new CompletableFuture<>();
         double slowest = client.slowestMillis(
-                WRITES, WARM_UP, () -> answer.completeAsync(() -> requestTransfer(leader, next)), MEASURED);
-        String told = answer.join();
-        if (!told.startsWith("done: ") || ensemble.leader() != next) {
-            throw new IOException("leadership transfer to server " + next.sid() + " failed: " + told.strip());
+                WRITES, WARM_UP, () -> pendingResponse.completeAsync(() -> requestTransfer(leader, next)), MEASURED);
+        String response = pendingResponse.join();
+        if (!response.startsWith("done: ") || ensemble.leader() != next) {
+            throw new IOException("leadership transfer to server " + next.sid() + " failed: " + response.strip());
         }
         return slowest;
     }
 
     /** Returns the maximum write latency without a transfer, as a baseline. */
-    double slowestCalmWriteMillis() throws IOException {
+    double slowestBaselineWriteMillis() throws IOException {
         return client.slowestMillis(WRITES, WARM_UP, () -> {}, MEASURED);
     }
 
     private static String requestTransfer(ServerProcess leader, ServerProcess next) {
         try {
-            return FourLetterWord.ask(leader.clientAddress(), "lead " + next.sid() + "\n", ANSWER_BOUND);
+            return FourLetterWord.ask(leader.clientAddress(), "lead " + next.sid() + "\n", RESPONSE_TIMEOUT);
         } catch (IOException e) {
             throw new UncheckedIOException("no response to the leadership transfer to server " + next.sid(), e);
         }

@@ -55,7 +55,7 @@ public enum Workload {
     TLS_HANDSHAKE(Unit.PER_SECOND, null, false);
 
     /** The workloads that measure TLS overhead, on a port that accepts both plaintext and TLS. */
-    public static final Set<Workload> OF_TLS =
+    public static final Set<Workload> TLS_COMPARISON =
             EnumSet.of(WRITE_PIPELINED, READ_PIPELINED, TLS_WRITE_PIPELINED, TLS_READ_PIPELINED, TLS_HANDSHAKE);
 
     /** The batches of first writes, in order. Each has {@link #FIRST_WRITES_EACH} writes. */
@@ -121,7 +121,7 @@ public enum Workload {
     }
 
     /** The workload with this label. */
-    public static Optional<Workload> labelled(String label) {
+    public static Optional<Workload> withLabel(String label) {
         return Arrays.stream(values()).filter(w -> w.label().equals(label)).findFirst();
     }
 }

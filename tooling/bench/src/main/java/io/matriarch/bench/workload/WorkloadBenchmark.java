@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the standard workloads on each implementation and reports the results. */
 public final class WorkloadBenchmark {
-    private final BenchSettings settings;
+    private final WorkloadSettings settings;
 
     /** Creates the benchmark. */
-    public WorkloadBenchmark(BenchSettings settings) {
+    public WorkloadBenchmark(WorkloadSettings settings) {
         this.settings = settings;
     }
 
@@ -38,9 +38,9 @@ public final class WorkloadBenchmark {
         }
         List<Measurement> measurements = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        BenchRun round = new BenchRun(settings, measurement -> {
+        WorkloadRound round = new WorkloadRound(settings, measurement -> {
             measurements.add(measurement);
-            progress.println("  " + Report.line(measurement));
+            progress.println("  " + WorkloadReport.line(measurement));
         });
         Runner.of(settings.flavors())
                 .rounds(settings.rounds())
@@ -54,7 +54,7 @@ public final class WorkloadBenchmark {
                     progress.println(name(turn));
                     round.run(turn.subject(), turn.directory());
                 });
-        Report report = new Report(settings, machine, started, measurements, failures);
+        WorkloadReport report = new WorkloadReport(settings, machine, started, measurements, failures);
         out.println();
         out.print(report.table());
         out.flush();

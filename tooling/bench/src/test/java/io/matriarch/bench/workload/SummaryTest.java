@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
 
 class SummaryTest {
     @Test
-    void medianOfAnOddNumberIsTheMiddleFigure() {
+    void medianOfAnOddCount_isTheMiddleValue() {
         assertThat(times(Flavor.APACHE, 9, 1, 4).statistics().median()).isEqualTo(4);
     }
 
     @Test
-    void medianOfAnEvenNumberLiesBetweenTheMiddleTwo() {
+    void medianOfAnEvenCount_isTheMeanOfTheMiddleTwo() {
         assertThat(times(Flavor.APACHE, 9, 1, 4, 6).statistics().median()).isEqualTo(5);
     }
 
     @Test
-    void jsonHoldsBothFiguresAndTheirRatio() {
+    void json_hasBothResultsAndTheirRatio() {
         List<Measurement> all = new ArrayList<>();
         all.addAll(times(Flavor.MATRIARCH, 40, 60, 50).values());
         all.addAll(times(Flavor.APACHE, 200, 100, 900).values());
@@ -40,8 +40,8 @@ class SummaryTest {
     }
 
     @Test
-    void ofOneFlavorAloneThereIsNoRatio() {
-        Report report = report(times(Flavor.APACHE, 200).values());
+    void singleFlavor_hasNoRatio() {
+        WorkloadReport report = report(times(Flavor.APACHE, 200).values());
 
         assertThat(report.json().path("results").path(0).has("ratio")).isFalse();
         assertThat(report.table()).contains("failover").contains("200.0 [200.0..200.0]");
@@ -55,8 +55,8 @@ class SummaryTest {
         return Summary.of(measurements, Workload.FAILOVER, flavor).orElseThrow();
     }
 
-    private static Report report(List<Measurement> measurements) {
-        BenchSettings settings = new BenchSettings(
+    private static WorkloadReport report(List<Measurement> measurements) {
+        WorkloadSettings settings = new WorkloadSettings(
                 EnumSet.of(Workload.FAILOVER),
                 List.of(Flavor.values()),
                 3,
@@ -72,6 +72,6 @@ class SummaryTest {
                 Path.of("unused"),
                 true);
         Machine machine = new Machine(2, "test", "test", "test", 0, 100);
-        return new Report(settings, machine, Instant.EPOCH, measurements, List.of());
+        return new WorkloadReport(settings, machine, Instant.EPOCH, measurements, List.of());
     }
 }

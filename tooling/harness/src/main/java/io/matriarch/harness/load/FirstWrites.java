@@ -31,9 +31,9 @@ public final class FirstWrites {
             OutputStream out = socket.getOutputStream();
             DataInputStream in = new DataInputStream(socket.getInputStream());
             out.write(Frames.connect(0, SESSION_MILLIS, Frames.Session.NONE));
-            answer(in);
+            readResponse(in);
             out.write(Frames.create(PATH, new byte[0]));
-            answer(in);
+            readResponse(in);
             byte[] write = Frames.setData(PATH, new byte[payloadBytes]);
             List<double[]> batches = new ArrayList<>();
             for (int group = 0; group < groups; group++) {
@@ -42,7 +42,7 @@ public final class FirstWrites {
                     ByteBuffer.wrap(write).putInt(Frames.XID_OFFSET, i + 1);
                     long sentNanos = System.nanoTime();
                     out.write(write);
-                    answer(in);
+                    readResponse(in);
                     millis[i] = (System.nanoTime() - sentNanos) / 1e6;
                 }
                 batches.add(millis);
@@ -51,7 +51,7 @@ public final class FirstWrites {
         }
     }
 
-    private static void answer(DataInputStream in) throws IOException {
+    private static void readResponse(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (in.readNBytes(length).length < length) {
             throw new EOFException("closed by the server");

@@ -14,21 +14,21 @@ import java.util.List;
  */
 public final class ReconnectLoad implements AutoCloseable {
     /** One new client connects for this many returning clients. */
-    private static final int NEW_AMONG = 10;
+    private static final int CLIENTS_PER_NEW_CLIENT = 10;
 
     private static final int POLL_MILLIS = 20;
 
     private final Selector selector;
     private final List<ReconnectClient> members = new ArrayList<>();
-    private final List<ReconnectClient> newcomers = new ArrayList<>();
+    private final List<ReconnectClient> newClients = new ArrayList<>();
 
     /** Creates the clients without connecting them. */
     public ReconnectLoad(List<InetSocketAddress> servers, int size) throws IOException {
         selector = Selector.open();
         for (int i = 0; i < size; i++) {
             members.add(new ReconnectClient(selector, servers, i));
-            if (i % NEW_AMONG == 0) {
-                newcomers.add(new ReconnectClient(selector, servers, i / NEW_AMONG));
+            if (i % CLIENTS_PER_NEW_CLIENT == 0) {
+                newClients.add(new ReconnectClient(selector, servers, i / CLIENTS_PER_NEW_CLIENT));
             }
         }
     }
@@ -42,29 +42,29 @@ public final class ReconnectLoad implements AutoCloseable {
     public record Result(List<Double> resumedMillis, List<Double> openedMillis, int lostSessions) {}
 
     /** Opens the sessions that are resumed later. */
-    public void arrive(Duration bound) throws IOException {
-        serve(members, bound);
+    public void connect(Duration timeout) throws IOException {
+        serve(members, timeout);
     }
 
     /** Disconnects all clients without closing their sessions. */
-    public void leave() {
+    public void disconnect() {
         members.forEach(ReconnectClient::disconnect);
     }
 
     /** Reconnects all clients at once, together with 10% new clients. */
-    public Result comeBack(Duration bound) throws IOException {
+    public Result reconnect(Duration timeout) throws IOException {
         List<ReconnectClient> all = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            if (i % NEW_AMONG == 0) {
-                all.add(newcomers.get(i / NEW_AMONG));
+            if (i % CLIENTS_PER_NEW_CLIENT == 0) {
+                all.add(newClients.get(i / CLIENTS_PER_NEW_CLIENT));
             }
             all.add(members.get(i));
         }
-        long begunNanos = System.nanoTime();
-        serve(all, bound);
+        long startNanos = System.nanoTime();
+        serve(all, timeout);
         int lost =
                 (int) members.stream().filter(ReconnectClient::hasLostSession).count();
-        return new Result(millis(members, begunNanos), millis(newcomers, begunNanos), lost);
+        return new Result(millis(members, startNanos), millis(newClients, startNanos), lost);
     }
 
     private static List<Double> millis(List<ReconnectClient> clients, long sinceNanos) {
@@ -73,13 +73,13 @@ public final class ReconnectLoad implements AutoCloseable {
                 .toList();
     }
 
-    private void serve(List<ReconnectClient> coming, Duration bound) throws IOException {
-        long deadlineNanos = System.nanoTime() + bound.toNanos();
+    private void serve(List<ReconnectClient> clients, Duration timeout) throws IOException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         int served = 0;
-        for (ReconnectClient each : coming) {
+        for (ReconnectClient each : clients) {
             each.connect(System.nanoTime());
         }
-        while (served < coming.size()) {
+        while (served < clients.size()) {
             selector.select(POLL_MILLIS);
             for (SelectionKey key : selector.selectedKeys()) {
                 served += ((ReconnectClient) key.attachment()).ready() ? 1 : 0;
@@ -87,16 +87,16 @@ public final class ReconnectLoad implements AutoCloseable {
             selector.selectedKeys().clear();
             long nowNanos = System.nanoTime();
             if (nowNanos > deadlineNanos) {
-                throw new IOException(served + " of " + coming.size() + " clients are served after " + bound);
+                throw new IOException(served + " of " + clients.size() + " clients are served after " + timeout);
             }
-            coming.forEach(each -> each.timePassed(nowNanos));
+            clients.forEach(each -> each.timePassed(nowNanos));
         }
     }
 
     @Override
     public void close() throws IOException {
         members.forEach(ReconnectClient::disconnect);
-        newcomers.forEach(ReconnectClient::disconnect);
+        newClients.forEach(ReconnectClient::disconnect);
         selector.close();
     }
 }

@@ -14,15 +14,15 @@ final class BarPlot {
     private BarPlot() {}
 
     /** Returns the chart as SVG. */
-    static String svg(ReportMetric figure, Map<Implementation, Series> series) {
-        double greatest = series.values().stream()
+    static String svg(ReportMetric metric, Map<Implementation, Series> series) {
+        double max = series.values().stream()
                 .mapToDouble(each -> each.statistics().max())
                 .max()
                 .orElse(1);
-        double scale = (WIDTH - 2) / Math.max(greatest, 1e-9);
+        double scale = (WIDTH - 2) / Math.max(max, 1e-9);
         StringBuilder svg = new StringBuilder(format(
                 "<svg class=\"bars\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
-                WIDTH, ROW * series.size(), Markup.escape(figure.title())));
+                WIDTH, ROW * series.size(), Markup.escape(metric.title())));
         int y = 0;
         for (Map.Entry<Implementation, Series> entry : series.entrySet()) {
             Series each = entry.getValue();

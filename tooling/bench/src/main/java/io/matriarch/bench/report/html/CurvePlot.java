@@ -16,30 +16,30 @@ final class CurvePlot {
     private static final int RIGHT = 600;
     private static final int TOP = 16;
     private static final int BOTTOM = 250;
-    private static final int MOST_COUNTED = 10;
+    private static final int LINEAR_AXIS_LIMIT = 10;
 
-    private final ReportMetric figure;
+    private final ReportMetric metric;
     private final Map<Implementation, NavigableMap<Double, Series>> curves;
-    private final boolean isCounted;
+    private final boolean isLinear;
     private final double fromX;
     private final double toX;
     private final double fromY;
     private final double toY;
 
-    CurvePlot(ReportMetric figure, Map<Implementation, NavigableMap<Double, Series>> curves) {
-        this.figure = figure;
+    CurvePlot(ReportMetric metric, Map<Implementation, NavigableMap<Double, Series>> curves) {
+        this.metric = metric;
         this.curves = curves;
-        double greatest = curves.values().stream()
+        double max = curves.values().stream()
                 .mapToDouble(NavigableMap::lastKey)
                 .max()
                 .orElse(1);
-        double least = curves.values().stream()
+        double min = curves.values().stream()
                 .mapToDouble(NavigableMap::firstKey)
                 .min()
                 .orElse(1);
-        isCounted = greatest < MOST_COUNTED;
-        fromX = isCounted ? 0 : Math.floor(Math.log10(least));
-        toX = isCounted ? greatest : Math.max(fromX + 1, Math.ceil(Math.log10(greatest)));
+        isLinear = max < LINEAR_AXIS_LIMIT;
+        fromX = isLinear ? 0 : Math.floor(Math.log10(min));
+        toX = isLinear ? max : Math.max(fromX + 1, Math.ceil(Math.log10(max)));
         Statistics all = Statistics.of(
                 curves.values().stream()
                         .flatMap(curve -> curve.values().stream())
@@ -54,7 +54,7 @@ final class CurvePlot {
     String svg() {
         return format(
                         "<svg class=\"curve\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
-                        WIDTH, HEIGHT, Markup.escape(figure.title() + ", by " + figure.axis()))
+                        WIDTH, HEIGHT, Markup.escape(metric.title() + ", by " + metric.axis()))
                 + drawing()
                 + "</svg>";
     }
@@ -67,21 +67,21 @@ final class CurvePlot {
             svg.append(format("<path class=\"grid\" d=\"M%d %.1fH%d\"/>", LEFT, y, RIGHT));
             svg.append(format("<text x=\"%d\" y=\"%.1f\" text-anchor=\"end\">%s</text>", LEFT - 8, y + 4, mark(step)));
         }
-        for (double step = Math.max(isCounted ? 1 : fromX, fromX); step <= toX; step++) {
-            double x = x(isCounted ? step : Math.pow(10, step));
+        for (double step = Math.max(isLinear ? 1 : fromX, fromX); step <= toX; step++) {
+            double x = x(isLinear ? step : Math.pow(10, step));
             svg.append(format("<path class=\"grid\" d=\"M%.1f %dV%d\"/>", x, TOP, BOTTOM));
             svg.append(format(
                     "<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\">%s</text>",
-                    x, BOTTOM + 18, isCounted ? format("%.0f", step) : mark(step)));
+                    x, BOTTOM + 18, isLinear ? format("%.0f", step) : mark(step)));
         }
         svg.append(format(
                 "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\">%s</text>",
-                (LEFT + RIGHT) / 2, HEIGHT - 8, Markup.escape(figure.axis())));
-        curves.forEach((contestant, curve) -> draw(svg, contestant, curve));
+                (LEFT + RIGHT) / 2, HEIGHT - 8, Markup.escape(metric.axis())));
+        curves.forEach((implementation, curve) -> draw(svg, implementation, curve));
         return svg.toString();
     }
 
-    private void draw(StringBuilder svg, Implementation contestant, NavigableMap<Double, Series> curve) {
+    private void draw(StringBuilder svg, Implementation implementation, NavigableMap<Double, Series> curve) {
         StringBuilder line = new StringBuilder();
         StringBuilder dots = new StringBuilder();
         curve.forEach((at, series) -> {
@@ -90,16 +90,16 @@ final class CurvePlot {
             line.append(format("%s%.1f %.1f", line.isEmpty() ? "M" : "L", x, y));
             dots.append(format(
                     "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"4\"><title>%s, %,.0f %s: %s %s</title></circle>",
-                    contestant.key(),
+                    implementation.key(),
                     x,
                     y,
-                    contestant.label(),
+                    implementation.label(),
                     at,
-                    Markup.escape(figure.axis()),
+                    Markup.escape(metric.axis()),
                     Markup.number(series.statistics().median()),
-                    figure.unit()));
+                    metric.unit()));
         });
-        svg.append(format("<path class=\"line %s\" d=\"%s\"/>", contestant.key(), line))
+        svg.append(format("<path class=\"line %s\" d=\"%s\"/>", implementation.key(), line))
                 .append(dots);
     }
 
@@ -110,12 +110,12 @@ final class CurvePlot {
     }
 
     private double x(double at) {
-        double place = isCounted ? at : Math.log10(at);
-        return LEFT + (RIGHT - LEFT) * (place - fromX) / (toX - fromX);
+        double position = isLinear ? at : Math.log10(at);
+        return LEFT + (RIGHT - LEFT) * (position - fromX) / (toX - fromX);
     }
 
     private double y(double value) {
-        double place = Math.log10(Math.max(1e-3, value));
-        return BOTTOM - (BOTTOM - TOP) * (place - fromY) / (toY - fromY);
+        double position = Math.log10(Math.max(1e-3, value));
+        return BOTTOM - (BOTTOM - TOP) * (position - fromY) / (toY - fromY);
     }
 }

@@ -4,7 +4,7 @@ import static io.matriarch.bench.report.html.Markup.escape;
 import static io.matriarch.bench.report.html.Markup.format;
 import static io.matriarch.bench.report.html.Markup.number;
 
-import io.matriarch.bench.report.result.Outcome;
+import io.matriarch.bench.report.result.ExperimentResult;
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
@@ -23,9 +23,9 @@ import java.util.TreeMap;
 public final class Page {
     private final String machine;
     private final Map<String, String> notes;
-    private final List<Outcome> outcomes;
+    private final List<ExperimentResult> outcomes;
 
-    public Page(String machine, Map<String, String> notes, List<Outcome> outcomes) {
+    public Page(String machine, Map<String, String> notes, List<ExperimentResult> outcomes) {
         this.machine = machine;
         this.notes = notes;
         this.outcomes = outcomes;
@@ -41,12 +41,12 @@ public final class Page {
         head(html);
         for (ReportMetric.Section section : ReportMetric.Section.values()) {
             List<ReportMetric> metrics = Arrays.stream(ReportMetric.values())
-                    .filter(figure -> figure.section() == section && isMeasured(figure))
+                    .filter(metric -> metric.section() == section && isMeasured(metric))
                     .toList();
             if (!metrics.isEmpty()) {
                 html.append("<h2>").append(escape(section.title())).append("</h2>\n");
                 if (section == ReportMetric.Section.CURVES) {
-                    metrics.forEach(figure -> curve(html, figure));
+                    metrics.forEach(metric -> curve(html, metric));
                 } else {
                     table(html, metrics);
                 }
@@ -58,11 +58,14 @@ public final class Page {
 
     private void head(StringBuilder html) {
         html.append("<p>").append(escape(machine)).append("</p>\n");
-        if (outcomes.stream().anyMatch(Outcome::isQuick)) {
+        if (outcomes.stream().anyMatch(ExperimentResult::isQuick)) {
             html.append("<p class=\"warning\">Measured with <code>--quick</code>. This is a smoke test,"
                     + " and the results are not reliable.</p>\n");
         }
-        double load = outcomes.stream().mapToDouble(Outcome::loadAverage).max().orElse(0);
+        double load = outcomes.stream()
+                .mapToDouble(ExperimentResult::loadAverage)
+                .max()
+                .orElse(0);
         html.append(format(
                 "<p>Each result is the median of all runs, followed by the minimum and"
                         + " maximum. <i>CPU</i> is the CPU"
@@ -70,9 +73,9 @@ public final class Page {
                         + " The highest load average before a measurement was %.1f.</p>%n",
                 load));
         html.append("<p class=\"legend\">");
-        for (Implementation contestant : Implementation.values()) {
-            if (outcomes.stream().anyMatch(outcome -> outcome.contestant() == contestant)) {
-                html.append(format("<span class=\"%s\">%s</span> ", contestant.key(), contestant.label()));
+        for (Implementation implementation : Implementation.values()) {
+            if (outcomes.stream().anyMatch(outcome -> outcome.implementation() == implementation)) {
+                html.append(format("<span class=\"%s\">%s</span> ", implementation.key(), implementation.label()));
             }
         }
         html.append("</p>\n");
@@ -80,86 +83,87 @@ public final class Page {
 
     private void table(StringBuilder html, List<ReportMetric> metrics) {
         html.append("<table><thead><tr><th>benchmark</th>");
-        for (Implementation contestant : Implementation.values()) {
-            html.append("<th>").append(contestant.label()).append("</th>");
+        for (Implementation implementation : Implementation.values()) {
+            html.append("<th>").append(implementation.label()).append("</th>");
         }
         html.append("<th>ratio to ZooKeeper</th><th></th></tr></thead><tbody>\n");
-        for (ReportMetric figure : metrics) {
-            Map<Implementation, Series> series = series(figure, 0);
-            html.append("<tr><th>").append(escape(figure.title())).append("</th>");
-            for (Implementation contestant : Implementation.values()) {
-                html.append(format("<td data-of=\"%s\">", contestant.label()))
-                        .append(series.containsKey(contestant) ? cell(figure, series.get(contestant)) : "–")
+        for (ReportMetric metric : metrics) {
+            Map<Implementation, Series> series = series(metric, 0);
+            html.append("<tr><th>").append(escape(metric.title())).append("</th>");
+            for (Implementation implementation : Implementation.values()) {
+                html.append(format("<td data-of=\"%s\">", implementation.label()))
+                        .append(series.containsKey(implementation) ? cell(metric, series.get(implementation)) : "–")
                         .append("</td>");
             }
             html.append("<td data-of=\"ratio\">")
-                    .append(ratio(figure, series))
+                    .append(ratio(metric, series))
                     .append("</td><td>")
-                    .append(BarPlot.svg(figure, series))
+                    .append(BarPlot.svg(metric, series))
                     .append("</td></tr>\n");
         }
         html.append("</tbody></table>\n");
     }
 
-    private static String cell(ReportMetric figure, Series series) {
+    private static String cell(ReportMetric metric, Series series) {
         String text = format(
                 "<b>%s</b> %s <small>%s – %s",
                 number(series.statistics().median()),
-                figure.unit(),
+                metric.unit(),
                 number(series.statistics().min()),
                 number(series.statistics().max()));
         return text + (series.cpuMicros() > 0 ? format(", CPU %s µs", number(series.cpuMicros())) : "") + "</small>";
     }
 
-    private static String ratio(ReportMetric figure, Map<Implementation, Series> series) {
+    private static String ratio(ReportMetric metric, Map<Implementation, Series> series) {
         if (!series.containsKey(Implementation.MATRIARCH) || !series.containsKey(Implementation.APACHE)) {
             return "–";
         }
         double ratio = series.get(Implementation.MATRIARCH).statistics().median()
                 / series.get(Implementation.APACHE).statistics().median();
-        boolean isBetter = figure.isMoreBetter() ? ratio > 1 : ratio < 1;
+        boolean isBetter = metric.isMoreBetter() ? ratio > 1 : ratio < 1;
         return format("<span class=\"%s\">%s</span>", isBetter ? "better" : "worse", number(ratio));
     }
 
     /** Returns the curves as standalone SVG files, by name. */
-    public Map<String, String> pictures() {
-        Map<String, String> pictures = new TreeMap<>();
-        for (ReportMetric figure : ReportMetric.values()) {
-            if (figure.section() == ReportMetric.Section.CURVES && isMeasured(figure)) {
-                pictures.put(figure.key(), StandaloneChart.svg(figure, curves(figure)));
+    public Map<String, String> charts() {
+        Map<String, String> charts = new TreeMap<>();
+        for (ReportMetric metric : ReportMetric.values()) {
+            if (metric.section() == ReportMetric.Section.CURVES && isMeasured(metric)) {
+                charts.put(metric.key(), StandaloneChart.svg(metric, curves(metric)));
             }
         }
-        return pictures;
+        return charts;
     }
 
-    private Map<Implementation, NavigableMap<Double, Series>> curves(ReportMetric figure) {
+    private Map<Implementation, NavigableMap<Double, Series>> curves(ReportMetric metric) {
         Map<Implementation, NavigableMap<Double, Series>> curves = new EnumMap<>(Implementation.class);
-        for (double at : places(figure)) {
-            series(figure, at).forEach((contestant, series) -> curves.computeIfAbsent(contestant, c -> new TreeMap<>())
-                    .put(at, series));
+        for (double at : positions(metric)) {
+            series(metric, at)
+                    .forEach((implementation, series) -> curves.computeIfAbsent(implementation, c -> new TreeMap<>())
+                            .put(at, series));
         }
         return curves;
     }
 
-    private void curve(StringBuilder html, ReportMetric figure) {
-        Map<Implementation, NavigableMap<Double, Series>> curves = curves(figure);
-        html.append(format("<figure><figcaption>%s (%s)</figcaption>", escape(figure.title()), figure.unit()))
-                .append(new CurvePlot(figure, curves).svg());
-        String note = notes.get(figure.key());
+    private void curve(StringBuilder html, ReportMetric metric) {
+        Map<Implementation, NavigableMap<Double, Series>> curves = curves(metric);
+        html.append(format("<figure><figcaption>%s (%s)</figcaption>", escape(metric.title()), metric.unit()))
+                .append(new CurvePlot(metric, curves).svg());
+        String note = notes.get(metric.key());
         if (note != null) {
             html.append("<p><b>Explanation:</b> ").append(escape(note)).append("</p>");
         }
         html.append("<details><summary>Results</summary><table><thead><tr><th>")
-                .append(escape(figure.axis()))
+                .append(escape(metric.axis()))
                 .append("</th>");
         curves.keySet()
-                .forEach(contestant ->
-                        html.append("<th>").append(contestant.label()).append("</th>"));
+                .forEach(implementation ->
+                        html.append("<th>").append(implementation.label()).append("</th>"));
         html.append("</tr></thead><tbody>");
-        for (double at : places(figure)) {
+        for (double at : positions(metric)) {
             html.append(format("<tr><th>%,.0f</th>", at));
-            curves.forEach((contestant, curve) -> html.append(format("<td data-of=\"%s\">", contestant.label()))
-                    .append(curve.containsKey(at) ? cell(figure, curve.get(at)) : "–")
+            curves.forEach((implementation, curve) -> html.append(format("<td data-of=\"%s\">", implementation.label()))
+                    .append(curve.containsKey(at) ? cell(metric, curve.get(at)) : "–")
                     .append("</td>"));
             html.append("</tr>");
         }
@@ -167,38 +171,39 @@ public final class Page {
     }
 
     private void failures(StringBuilder html) {
-        List<Outcome> broken = outcomes.stream().filter(o -> !o.isSound()).toList();
-        if (!broken.isEmpty()) {
+        List<ExperimentResult> failed =
+                outcomes.stream().filter(o -> !o.isSuccessful()).toList();
+        if (!failed.isEmpty()) {
             html.append("<h2>Failed benchmarks</h2>\n<p>Run the same command again to retry them.</p><ul>");
-            for (Outcome each : broken) {
+            for (ExperimentResult each : failed) {
                 html.append(format(
                         "<li>%s, %s, run %d: <pre>%s</pre></li>",
-                        escape(each.experiment()), each.contestant().label(), each.run(), escape(each.failure())));
+                        escape(each.experiment()), each.implementation().label(), each.run(), escape(each.failure())));
             }
             html.append("</ul>\n");
         }
     }
 
-    private boolean isMeasured(ReportMetric figure) {
-        return !places(figure).isEmpty();
+    private boolean isMeasured(ReportMetric metric) {
+        return !positions(metric).isEmpty();
     }
 
-    private List<Double> places(ReportMetric figure) {
+    private List<Double> positions(ReportMetric metric) {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.values().stream())
-                .filter(value -> value.figure() == figure)
+                .filter(value -> value.metric() == metric)
                 .map(Value::at)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private Map<Implementation, Series> series(ReportMetric figure, double at) {
+    private Map<Implementation, Series> series(ReportMetric metric, double at) {
         Map<Implementation, Series> all = new EnumMap<>(Implementation.class);
-        for (Implementation contestant : Implementation.values()) {
-            Series series = Series.of(outcomes, figure, contestant, at);
+        for (Implementation implementation : Implementation.values()) {
+            Series series = Series.of(outcomes, metric, implementation, at);
             if (!series.isEmpty()) {
-                all.put(contestant, series);
+                all.put(implementation, series);
             }
         }
         return all;

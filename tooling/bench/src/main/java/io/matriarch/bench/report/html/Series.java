@@ -1,6 +1,6 @@
 package io.matriarch.bench.report.html;
 
-import io.matriarch.bench.report.result.Outcome;
+import io.matriarch.bench.report.result.ExperimentResult;
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.report.result.Value;
 import io.matriarch.bench.run.Implementation;
@@ -9,11 +9,11 @@ import java.util.List;
 
 /** All values of one metric at one x position for one implementation. */
 record Series(List<Value> values) {
-    static Series of(List<Outcome> outcomes, ReportMetric figure, Implementation contestant, double at) {
+    static Series of(List<ExperimentResult> outcomes, ReportMetric metric, Implementation implementation, double at) {
         return new Series(outcomes.stream()
-                .filter(outcome -> outcome.contestant() == contestant)
+                .filter(outcome -> outcome.implementation() == implementation)
                 .flatMap(outcome -> outcome.values().stream())
-                .filter(value -> value.figure() == figure && value.at() == at)
+                .filter(value -> value.metric() == metric && value.at() == at)
                 .toList());
     }
 

@@ -25,21 +25,21 @@ final class StandaloneChart {
     private StandaloneChart() {}
 
     /** Returns the complete SVG document. */
-    static String svg(ReportMetric figure, Map<Implementation, NavigableMap<Double, Series>> curves) {
+    static String svg(ReportMetric metric, Map<Implementation, NavigableMap<Double, Series>> curves) {
         StringBuilder svg = new StringBuilder(format(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"><style>%s</style>%n",
                 CurvePlot.WIDTH, CurvePlot.HEIGHT + HEAD, STYLE));
         svg.append("<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n");
         svg.append(format(
-                "<text class=\"title\" x=\"20\" y=\"24\">%s (%s)</text>%n", escape(figure.title()), figure.unit()));
+                "<text class=\"title\" x=\"20\" y=\"24\">%s (%s)</text>%n", escape(metric.title()), metric.unit()));
         int x = 20;
-        for (Implementation contestant : curves.keySet()) {
-            svg.append(
-                    format("<rect class=\"%s\" x=\"%d\" y=\"35\" width=\"14\" height=\"10\"/>", contestant.key(), x));
-            svg.append(format("<text x=\"%d\" y=\"45\">%s</text>%n", x + 20, contestant.label()));
+        for (Implementation implementation : curves.keySet()) {
+            svg.append(format(
+                    "<rect class=\"%s\" x=\"%d\" y=\"35\" width=\"14\" height=\"10\"/>", implementation.key(), x));
+            svg.append(format("<text x=\"%d\" y=\"45\">%s</text>%n", x + 20, implementation.label()));
             x += LEGEND_STEP;
         }
-        String drawing = new CurvePlot(figure, curves).drawing();
+        String drawing = new CurvePlot(metric, curves).drawing();
         return svg.append(format("<g transform=\"translate(0 %d)\">", HEAD))
                 .append(drawing)
                 .append("</g>\n</svg>\n")

@@ -4,20 +4,20 @@ import java.util.Locale;
 
 /** A metric in the report. It is shown as a table row, or as a curve if it has an axis. */
 public enum ReportMetric {
-    FIRST_WRITES_250(Section.YOUNG, "first 250 writes, one at a time", "ms"),
-    FIRST_WRITES_500(Section.YOUNG, "writes 251 to 500", "ms"),
-    FIRST_WRITES_750(Section.YOUNG, "writes 501 to 750", "ms"),
-    FIRST_WRITES_1000(Section.YOUNG, "writes 751 to 1,000", "ms"),
-    YOUNG_WRITES(Section.YOUNG, "1 KiB writes, 16 clients × 64 in flight, first 3 s", "/s"),
-    YOUNG_SESSIONS(Section.YOUNG, "sessions opened, used and closed, first 3 s", "/s"),
+    FIRST_WRITES_250(Section.COLD, "first 250 writes, one at a time", "ms"),
+    FIRST_WRITES_500(Section.COLD, "writes 251 to 500", "ms"),
+    FIRST_WRITES_750(Section.COLD, "writes 501 to 750", "ms"),
+    FIRST_WRITES_1000(Section.COLD, "writes 751 to 1,000", "ms"),
+    YOUNG_WRITES(Section.COLD, "1 KiB writes, 16 clients × 64 in flight, first 3 s", "/s"),
+    YOUNG_SESSIONS(Section.COLD, "sessions opened, used and closed, first 3 s", "/s"),
     WRITES(Section.WARM, "1 KiB writes, 16 clients × 64 in flight", "/s"),
     READS(Section.WARM, "1 KiB reads, 16 clients × 64 in flight", "/s"),
     MIX(Section.WARM, "90% reads and 10% writes, 16 clients × 64 in flight", "/s"),
     ONE_WRITE_8_MEDIAN(Section.WARM, "write latency, 8 clients × 1 in flight: p50", "ms"),
     ONE_WRITE_8_P99(Section.WARM, "write latency, 8 clients × 1 in flight: p99", "ms"),
     ONE_WRITE_1_MEDIAN(Section.WARM, "write latency, 1 client × 1 in flight: p50", "ms"),
-    ORDINARY_READS(Section.FRESH, "ordinary reads, 8 clients × 1 in flight", "/s"),
-    FRESH_READS(Section.FRESH, "linearizable reads, 8 clients × 1 in flight", "/s"),
+    ORDINARY_READS(Section.LINEARIZABLE_READS, "ordinary reads, 8 clients × 1 in flight", "/s"),
+    FRESH_READS(Section.LINEARIZABLE_READS, "linearizable reads, 8 clients × 1 in flight", "/s"),
     COLD_START(Section.FAULTS, "cold start of three servers until the first write", "ms"),
     KILL_3(Section.FAULTS, "failover after kill -9 of the leader, 3 servers", "ms"),
     KILL_5(Section.FAULTS, "failover after kill -9 of the leader, 5 servers", "ms"),
@@ -44,9 +44,9 @@ public enum ReportMetric {
 
     /** The sections of the report, in order. */
     public enum Section {
-        YOUNG("Freshly started servers"),
+        COLD("Freshly started servers"),
         WARM("Warmed-up servers"),
-        FRESH("Linearizable reads"),
+        LINEARIZABLE_READS("Linearizable reads"),
         FAULTS("Startup, failover and snapshots"),
         MANY_CLIENTS("Many clients"),
         MEMORY("Memory"),

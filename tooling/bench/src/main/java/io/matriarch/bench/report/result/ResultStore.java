@@ -27,17 +27,19 @@ public final class ResultStore {
     }
 
     /** Returns whether a successful result with the same sizes is stored. */
-    public boolean has(String experiment, Implementation contestant, int run, boolean isQuick) throws IOException {
-        Path file = file(experiment, contestant, run);
+    public boolean has(String experiment, Implementation implementation, int run, boolean isQuick) throws IOException {
+        Path file = file(experiment, implementation, run);
         return Files.exists(file)
-                && read(file).filter(o -> o.isSound() && o.isQuick() == isQuick).isPresent();
+                && read(file)
+                        .filter(o -> o.isSuccessful() && o.isQuick() == isQuick)
+                        .isPresent();
     }
 
     /** Stores a result atomically. */
-    public void keep(Outcome outcome) throws IOException {
+    public void save(ExperimentResult outcome) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         root.put("experiment", outcome.experiment());
-        root.put("contestant", outcome.contestant().key());
+        root.put("contestant", outcome.implementation().key());
         root.put("run", outcome.run());
         root.put("quick", outcome.isQuick());
         root.put("started", outcome.started());
@@ -47,20 +49,20 @@ public final class ResultStore {
         ArrayNode values = root.putArray("values");
         for (Value value : outcome.values()) {
             ObjectNode node = values.addObject();
-            node.put("figure", value.figure().key());
+            node.put("figure", value.metric().key());
             node.put("at", value.at());
             node.put("value", value.value());
             node.put("cpuMicros", value.cpuMicros());
         }
-        Path file = file(outcome.experiment(), outcome.contestant(), outcome.run());
+        Path file = file(outcome.experiment(), outcome.implementation(), outcome.run());
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.writeString(part, JSON.writeValueAsString(root) + System.lineSeparator());
         Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Returns all stored results in file name order. Files from other programs or versions are ignored. */
-    public List<Outcome> all() throws IOException {
-        List<Outcome> outcomes = new ArrayList<>();
+    public List<ExperimentResult> all() throws IOException {
+        List<ExperimentResult> outcomes = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file :
                     files.filter(f -> f.toString().endsWith(".json")).sorted().toList()) {
@@ -70,16 +72,16 @@ public final class ResultStore {
         return outcomes;
     }
 
-    private Path file(String experiment, Implementation contestant, int run) {
-        return directory.resolve(experiment + "-" + contestant.key() + "-" + run + ".json");
+    private Path file(String experiment, Implementation implementation, int run) {
+        return directory.resolve(experiment + "-" + implementation.key() + "-" + run + ".json");
     }
 
-    private static Optional<Outcome> read(Path file) throws IOException {
+    private static Optional<ExperimentResult> read(Path file) throws IOException {
         JsonNode root = JSON.readTree(file.toFile());
-        Optional<Implementation> contestant = Arrays.stream(Implementation.values())
+        Optional<Implementation> implementation = Arrays.stream(Implementation.values())
                 .filter(c -> c.key().equals(root.path("contestant").asText()))
                 .findFirst();
-        if (contestant.isEmpty()) {
+        if (implementation.isEmpty()) {
             return Optional.empty();
         }
         List<Value> values = new ArrayList<>();
@@ -92,9 +94,9 @@ public final class ResultStore {
                             node.path("value").asDouble(),
                             node.path("cpuMicros").asDouble())));
         }
-        return Optional.of(new Outcome(
+        return Optional.of(new ExperimentResult(
                 root.path("experiment").asText(),
-                contestant.get(),
+                implementation.get(),
                 root.path("run").asInt(),
                 root.path("quick").asBoolean(),
                 root.path("started").asText(),

@@ -5,4 +5,4 @@ package io.matriarch.bench.report.result;
  * @param at the x position on the curve; 0 for a table row
  * @param cpuMicros the total server CPU time per operation; 0 if not applicable
  */
-public record Value(ReportMetric figure, double at, double value, double cpuMicros) {}
+public record Value(ReportMetric metric, double at, double value, double cpuMicros) {}

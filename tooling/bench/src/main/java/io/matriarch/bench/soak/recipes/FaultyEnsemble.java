@@ -25,7 +25,7 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /** Three server processes, and the faults that strike all of them. Not thread-safe. */
 final class FaultyEnsemble implements AutoCloseable {
-    private static final Duration START_BOUND = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final String ADMINISTRATOR = "admin:soak";
 
     /** A step of the trial that runs while no quorum exists. */
@@ -76,7 +76,7 @@ final class FaultyEnsemble implements AutoCloseable {
 
     void start() {
         ensemble.startAll();
-        ensemble.awaitServing(START_BOUND);
+        ensemble.awaitServing(START_TIMEOUT);
     }
 
     String connectString() {
@@ -85,7 +85,7 @@ final class FaultyEnsemble implements AutoCloseable {
 
     /** Chooses the present as the state that {@link Fault#RESTORE} brings back. */
     void markRestorePoint() {
-        restorePoint = ensemble.leader().awaitServing(START_BOUND).zxid();
+        restorePoint = ensemble.leader().awaitServing(START_TIMEOUT).zxid();
     }
 
     /**
@@ -156,7 +156,7 @@ final class FaultyEnsemble implements AutoCloseable {
 
     /** A server reports that it is the leader only when it has a quorum. */
     private String awaitQuorum() throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + START_BOUND.toNanos();
+        long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
         while (System.nanoTime() - deadlineNanos < 0) {
             for (ServerProcess server : ensemble.running()) {
                 if (server.status().filter(ServerStatus::isLeader).isPresent()) {
@@ -165,7 +165,7 @@ final class FaultyEnsemble implements AutoCloseable {
             }
             Thread.sleep(50);
         }
-        throw new IllegalStateException("no quorum is serving after " + START_BOUND + "\n" + ensemble.logTails());
+        throw new IllegalStateException("no quorum is serving after " + START_TIMEOUT + "\n" + ensemble.logTails());
     }
 
     private void run(String... arguments) throws IOException, InterruptedException {
@@ -182,7 +182,7 @@ final class FaultyEnsemble implements AutoCloseable {
         Process process = builder.start();
         ChildProcesses.started(process);
         try {
-            if (!process.waitFor(START_BOUND.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IllegalStateException(String.join(" ", command) + " failed:\n" + Files.readString(log));
             }
         } finally {

@@ -2,7 +2,7 @@ package io.matriarch.bench.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.report.result.Outcome;
+import io.matriarch.bench.report.result.ExperimentResult;
 import io.matriarch.bench.report.result.ReportMetric;
 import io.matriarch.bench.report.result.ResultStore;
 import io.matriarch.bench.report.result.Value;
@@ -23,7 +23,7 @@ class PageTest {
     Path directory;
 
     @Test
-    void aRowHasMediansSpreadAndRatio_andACurveItsReason() {
+    void page_showsMediansRangesRatiosAndNotes() {
         String html = new Page(
                         "2 processors",
                         Map.of("curve-servers", "each follower forces its own log"),
@@ -46,26 +46,26 @@ class PageTest {
     }
 
     @Test
-    void eachCurveIsAPictureOfItsOwn() throws Exception {
-        Map<String, String> pictures = new Page(
+    void eachCurve_hasAStandaloneChart() throws Exception {
+        Map<String, String> charts = new Page(
                         "2 processors",
                         Map.of(),
                         List.of(
                                 outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.CURVE_SERVERS, 1, 9_000)),
                                 outcome(Implementation.APACHE, 1, "", value(ReportMetric.CURVE_SERVERS, 1, 5_000)),
                                 outcome(Implementation.APACHE, 1, "", value(ReportMetric.WRITES, 0, 5_000))))
-                .pictures();
-        assertThat(pictures).containsOnlyKeys("curve-servers");
-        Element picture = DocumentBuilderFactory.newInstance()
+                .charts();
+        assertThat(charts).containsOnlyKeys("curve-servers");
+        Element chart = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(new InputSource(new StringReader(pictures.get("curve-servers"))))
+                .parse(new InputSource(new StringReader(charts.get("curve-servers"))))
                 .getDocumentElement();
-        assertThat(picture.getTextContent()).contains("16 clients × 16 in flight", "Matriarch", "Apache ZooKeeper");
-        assertThat(picture.getElementsByTagName("circle").getLength()).isEqualTo(2);
+        assertThat(chart.getTextContent()).contains("16 clients × 16 in flight", "Matriarch", "Apache ZooKeeper");
+        assertThat(chart.getElementsByTagName("circle").getLength()).isEqualTo(2);
     }
 
     @Test
-    void textFromOutsideIsText_andNothingIsLoadedOrRun() {
+    void page_escapesTextAndHasNoScriptsOrLinks() {
         String html = new Page(
                         "<script>alert(1)</script>",
                         Map.of("curve-servers", "<b onclick='x'>"),
@@ -84,24 +84,25 @@ class PageTest {
     }
 
     @Test
-    void whatWasMeasuredIsKept_andWhatBrokeOffIsNot() throws IOException {
+    void store_reusesOnlySuccessfulResults() throws IOException {
         ResultStore store = new ResultStore(directory);
-        Outcome sound = outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.CURVE_SERVERS, 3, 7));
-        store.keep(sound);
-        store.keep(outcome(Implementation.APACHE, 1, "no leader"));
+        ExperimentResult successful = outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.CURVE_SERVERS, 3, 7));
+        store.save(successful);
+        store.save(outcome(Implementation.APACHE, 1, "no leader"));
 
-        assertThat(store.all()).hasSize(2).contains(sound);
+        assertThat(store.all()).hasSize(2).contains(successful);
         assertThat(store.has("some", Implementation.MATRIARCH, 1, false)).isTrue();
         assertThat(store.has("some", Implementation.MATRIARCH, 1, true)).isFalse();
         assertThat(store.has("some", Implementation.MATRIARCH, 2, false)).isFalse();
         assertThat(store.has("some", Implementation.APACHE, 1, false)).isFalse();
     }
 
-    private static Outcome outcome(Implementation contestant, int run, String failure, Value... values) {
-        return new Outcome("some", contestant, run, false, "2026-01-01T00:00:00Z", 1, 0.5, List.of(values), failure);
+    private static ExperimentResult outcome(Implementation implementation, int run, String failure, Value... values) {
+        return new ExperimentResult(
+                "some", implementation, run, false, "2026-01-01T00:00:00Z", 1, 0.5, List.of(values), failure);
     }
 
-    private static Value value(ReportMetric figure, double at, double value) {
-        return new Value(figure, at, value, 12);
+    private static Value value(ReportMetric metric, double at, double value) {
+        return new Value(metric, at, value, 12);
     }
 }

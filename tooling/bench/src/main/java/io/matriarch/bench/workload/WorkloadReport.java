@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Formats the results of a run as a table and as JSON (docs/performance.md). */
-final class Report {
+final class WorkloadReport {
     private static final int SCHEMA = 1;
     private static final Table TABLE = new Table()
             .left("median [min..max]", 21)
@@ -30,14 +30,14 @@ final class Report {
             .left("p50/p99 ms, Matriarch | ZooKeeper", 0);
     private static final Table PROGRESS = new Table().left("workload", 21).right("value", 12);
 
-    private final BenchSettings settings;
+    private final WorkloadSettings settings;
     private final Machine machine;
     private final Instant started;
     private final List<Measurement> measurements;
     private final List<String> failures;
 
-    Report(
-            BenchSettings settings,
+    WorkloadReport(
+            WorkloadSettings settings,
             Machine machine,
             Instant started,
             List<Measurement> measurements,
@@ -80,9 +80,9 @@ final class Report {
                 settings.connectionsPerServer() * settings.servers(),
                 settings.window(),
                 settings.payloadBytes(),
-                machine.processors(),
+                machine.cpus(),
                 machine.fileSystem(),
-                machine.forceMicros()));
+                machine.fsyncMicros()));
         text.append(TABLE.header()).append(System.lineSeparator());
         for (Workload workload : Workload.values()) {
             if (settings.workloads().contains(workload)) {
@@ -94,7 +94,7 @@ final class Report {
         text.append(String.format(
                 Locale.ROOT,
                 "%nratio: Matriarch / Apache ZooKeeper; per second: higher is better, ms: lower is better%n"));
-        SystemLoad.note(machine.loadAverage(), machine.processors())
+        SystemLoad.note(machine.loadAverage(), machine.cpus())
                 .ifPresent(note -> text.append(note).append(System.lineSeparator()));
         for (String failure : failures) {
             text.append("failed: ")
@@ -115,12 +115,12 @@ final class Report {
         root.put("schema", SCHEMA);
         root.put("started", started.toString());
         ObjectNode on = root.putObject("machine");
-        on.put("processors", machine.processors());
+        on.put("processors", machine.cpus());
         on.put("system", machine.system());
         on.put("java", machine.java());
         on.put("fileSystem", machine.fileSystem());
         on.put("loadAverage", machine.loadAverage());
-        on.put("forceMicros", machine.forceMicros());
+        on.put("forceMicros", machine.fsyncMicros());
         ObjectNode configuration = root.putObject("configuration");
         configuration.put("servers", settings.servers());
         configuration.put("heapMegabytes", settings.heapMegabytes());
@@ -131,7 +131,7 @@ final class Report {
         configuration.put("window", settings.window());
         configuration.put("payloadBytes", settings.payloadBytes());
         configuration.put("killsPerRound", settings.kills());
-        configuration.put("handOversPerRound", settings.handOvers());
+        configuration.put("handOversPerRound", settings.transfers());
         ArrayNode results = root.putArray("results");
         for (Workload workload : Workload.values()) {
             if (settings.workloads().contains(workload)) {
@@ -179,20 +179,20 @@ final class Report {
         return TABLE.row(
                 workload.label(),
                 workload.unit().label(),
-                matriarch.map(Report::spread).orElse("-"),
-                zookeeper.map(Report::spread).orElse("-"),
+                matriarch.map(WorkloadReport::spread).orElse("-"),
+                zookeeper.map(WorkloadReport::spread).orElse("-"),
                 ratio(workload).map(r -> Table.decimal(r, 2)).orElse("-"),
                 workload.unit() == Workload.Unit.PER_SECOND
-                        ? matriarch.map(Report::latencies).orElse("-") + " | "
-                                + zookeeper.map(Report::latencies).orElse("-")
+                        ? matriarch.map(WorkloadReport::latencies).orElse("-") + " | "
+                                + zookeeper.map(WorkloadReport::latencies).orElse("-")
                         : "");
     }
 
     /** Formats TLS throughput relative to plaintext, and the server CPU time per request. Empty if not measured. */
-    private String tlsOverhead(Workload clear, Workload secure) {
+    private String tlsOverhead(Workload plaintext, Workload secure) {
         StringBuilder text = new StringBuilder();
         for (Flavor flavor : settings.flavors()) {
-            Optional<Summary> before = summary(clear, flavor);
+            Optional<Summary> before = summary(plaintext, flavor);
             Optional<Summary> after = summary(secure, flavor);
             if (before.isPresent() && after.isPresent()) {
                 text.append(String.format(
@@ -200,7 +200,7 @@ final class Report {
                         "%s, %s: TLS reaches %.0f %% of plaintext throughput;"
                                 + " server CPU time per request: %.1f us plaintext, %.1f us TLS%n",
                         flavor.label(),
-                        clear.label(),
+                        plaintext.label(),
                         100
                                 * after.get().statistics().median()
                                 / before.get().statistics().median(),

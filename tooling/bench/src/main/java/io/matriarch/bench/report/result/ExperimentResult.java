@@ -9,9 +9,9 @@ import java.util.List;
  * @param loadAverage the machine's load average before the run
  * @param failure the error message; empty if the run succeeded
  */
-public record Outcome(
+public record ExperimentResult(
         String experiment,
-        Implementation contestant,
+        Implementation implementation,
         int run,
         boolean isQuick,
         String started,
@@ -19,7 +19,7 @@ public record Outcome(
         double loadAverage,
         List<Value> values,
         String failure) {
-    public boolean isSound() {
+    public boolean isSuccessful() {
         return failure.isEmpty();
     }
 }

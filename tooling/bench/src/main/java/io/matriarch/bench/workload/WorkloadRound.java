@@ -19,17 +19,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs the workloads once against new servers of one implementation. */
-final class BenchRun {
-    private static final Duration START_BOUND = Duration.ofSeconds(60);
-    private static final Duration OUTAGE_BOUND = Duration.ofSeconds(60);
+final class WorkloadRound {
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(60);
     private static final int PROBES_PER_SERVER = 2;
     static final int ZNODES_PER_CONNECTION = 64;
     static final int FIRST_WARM_UP_FACTOR = 5;
 
-    private final BenchSettings settings;
+    private final WorkloadSettings settings;
     private final Consumer<Measurement> results;
 
-    BenchRun(BenchSettings settings, Consumer<Measurement> results) {
+    WorkloadRound(WorkloadSettings settings, Consumer<Measurement> results) {
         this.settings = settings;
         this.results = results;
     }
@@ -39,24 +39,24 @@ final class BenchRun {
                 .withHeapMegabytes(settings.heapMegabytes())
                 .withApacheLogLevel("WARN");
         if (settings.workloads().stream().anyMatch(Workload::isSecure)) {
-            new TlsRun(this, settings).round(flavor, options);
+            new TlsRound(this, settings).round(flavor, options);
             return;
         }
         try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
             coldStart(flavor, ensemble);
-            ensemble.awaitServing(START_BOUND);
+            ensemble.awaitServing(START_TIMEOUT);
             if (Workload.FIRST_WRITES.stream().anyMatch(this::isWanted)) {
                 firstWrites(flavor, ensemble);
             }
             if ((isWanted(Workload.HAND_OVER) || isWanted(Workload.HAND_OVER_CALM))
                     && flavor == Flavor.MATRIARCH
                     && settings.servers() > 1) {
-                handOvers(flavor, ensemble);
+                transfers(flavor, ensemble);
             }
             boolean isKilling = isWanted(Workload.FAILOVER) || isWanted(Workload.FAILOVER_MOVED);
-            boolean isDisturbing = isKilling || isWanted(Workload.SILENCE);
+            boolean injectsFaults = isKilling || isWanted(Workload.SILENCE);
             List<Workload> loads = withoutCreates();
-            if (isDisturbing || !loads.isEmpty()) {
+            if (injectsFaults || !loads.isEmpty()) {
                 // Even with no workloads, this warms up the servers for the following measurements.
                 throughput(flavor, ensemble, loads);
             }
@@ -81,7 +81,7 @@ final class BenchRun {
 
     private void coldStart(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddresses(), 1)) {
-            Outage outage = probe.measure(ensemble::startAll, START_BOUND);
+            Outage outage = probe.measure(ensemble::startAll, START_TIMEOUT);
             add(Measurement.ofMillis(Workload.COLD_START, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
             throw ensemble.withLogTails(e);
@@ -163,8 +163,8 @@ final class BenchRun {
         ServerProcess leader = ensemble.leader();
         try (OutageProbe probe =
                 new OutageProbe(leader.clientAddress(), ensemble.clientAddressesExcept(leader), PROBES_PER_SERVER)) {
-            probe.connect(OUTAGE_BOUND);
-            Outage outage = probe.measure(leader::signalKill, OUTAGE_BOUND);
+            probe.connect(OUTAGE_TIMEOUT);
+            Outage outage = probe.measure(leader::signalKill, OUTAGE_TIMEOUT);
             add(Measurement.ofMillis(Workload.FAILOVER, flavor, millis(outage.ofServing())));
             add(Measurement.ofMillis(Workload.FAILOVER_MOVED, flavor, millis(outage.ofMoving())));
         } catch (IOException e) {
@@ -172,18 +172,18 @@ final class BenchRun {
         }
         leader.kill();
         leader.start();
-        ensemble.awaitServing(START_BOUND);
+        ensemble.awaitServing(START_TIMEOUT);
     }
 
     /** Runs before the load tests, so that the first transfer of a round runs on cold code, like an operator's first transfer. */
-    private void handOvers(Flavor flavor, EnsembleProcess ensemble) throws IOException {
+    private void transfers(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         try (LoadClient client =
                 new LoadClient(ensemble.clientAddresses(), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
             client.run(new Load(Load.Kind.WRITE, 1), LeadershipTransferRun.FIRST_WARM_UP, Duration.ZERO);
-            for (int i = 0; i < settings.handOvers(); i++) {
-                LeadershipTransferRun handOver = new LeadershipTransferRun(ensemble, client);
-                add(Measurement.ofMillis(Workload.HAND_OVER, flavor, handOver.slowestWriteMillis()));
-                add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavor, handOver.slowestCalmWriteMillis()));
+            for (int i = 0; i < settings.transfers(); i++) {
+                LeadershipTransferRun transfer = new LeadershipTransferRun(ensemble, client);
+                add(Measurement.ofMillis(Workload.HAND_OVER, flavor, transfer.slowestWriteMillis()));
+                add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavor, transfer.slowestBaselineWriteMillis()));
             }
         } catch (IOException e) {
             throw ensemble.withLogTails(e);
@@ -194,8 +194,8 @@ final class BenchRun {
     private void silence(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
         try (OutageProbe probe = new OutageProbe(null, ensemble.clientAddressesExcept(leader), PROBES_PER_SERVER)) {
-            probe.connect(OUTAGE_BOUND);
-            Outage outage = probe.measure(leader::pause, OUTAGE_BOUND);
+            probe.connect(OUTAGE_TIMEOUT);
+            Outage outage = probe.measure(leader::pause, OUTAGE_TIMEOUT);
             add(Measurement.ofMillis(Workload.SILENCE, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
             throw ensemble.withLogTails(e);
@@ -203,7 +203,7 @@ final class BenchRun {
             leader.kill();
         }
         leader.start();
-        ensemble.awaitServing(START_BOUND);
+        ensemble.awaitServing(START_TIMEOUT);
     }
 
     private void add(Measurement measurement) {

@@ -18,12 +18,12 @@ import java.util.Set;
  * @param window requests in flight per session in pipelined workloads
  * @param payloadBytes data size of each znode
  * @param kills leader kills per round
- * @param handOvers leadership transfers per round
+ * @param transfers leadership transfers per round
  * @param heapMegabytes heap size per server
  * @param directory the parent directory for server data
  * @param isDataKept whether server data and logs are kept after the run
  */
-public record BenchSettings(
+public record WorkloadSettings(
         Set<Workload> workloads,
         List<Flavor> flavors,
         int rounds,
@@ -34,7 +34,7 @@ public record BenchSettings(
         int window,
         int payloadBytes,
         int kills,
-        int handOvers,
+        int transfers,
         int heapMegabytes,
         Path directory,
         boolean isDataKept) {}

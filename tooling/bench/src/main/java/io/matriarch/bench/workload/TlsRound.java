@@ -17,11 +17,11 @@ import javax.net.ssl.SSLContext;
  * One round that measures TLS overhead. It runs the same loads in plaintext and over TLS on the same servers and port, and then measures
  * handshakes.
  */
-final class TlsRun {
-    private final BenchRun run;
-    private final BenchSettings settings;
+final class TlsRound {
+    private final WorkloadRound run;
+    private final WorkloadSettings settings;
 
-    TlsRun(BenchRun run, BenchSettings settings) {
+    TlsRound(WorkloadRound run, WorkloadSettings settings) {
         this.run = run;
         this.settings = settings;
     }
@@ -43,7 +43,7 @@ final class TlsRun {
                 try (LoadClient client = new LoadClient(
                         servers,
                         settings.connectionsPerServer(),
-                        BenchRun.ZNODES_PER_CONNECTION,
+                        WorkloadRound.ZNODES_PER_CONNECTION,
                         settings.payloadBytes(),
                         isSecure ? contexts.get() : null)) {
                     run.warmUp(client);
@@ -59,7 +59,8 @@ final class TlsRun {
                         ensemble,
                         Workload.TLS_HANDSHAKE,
                         () -> handshakes.run(
-                                settings.warmUp().multipliedBy(BenchRun.FIRST_WARM_UP_FACTOR), settings.duration()));
+                                settings.warmUp().multipliedBy(WorkloadRound.FIRST_WARM_UP_FACTOR),
+                                settings.duration()));
             }
         }
     }
