@@ -1,0 +1,35 @@
+package io.matriarch.rules;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import org.junit.jupiter.api.Test;
+
+/** Enforces the boundaries between the packages of the benchmarks. */
+class BenchPackagesTest {
+    @Test
+    void rootPackage_hasOnlyTheEntryPoint() {
+        classes()
+                .that()
+                .resideInAPackage("io.matriarch.bench")
+                .should()
+                .haveNameMatching(".*\\.(BenchCommand.*|package-info)")
+                .check(MainClasses.ALL);
+    }
+
+    @Test
+    void benchmarks_shareOnlyTheCommonPackages() {
+        slices().matching("io.matriarch.bench.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .ignoreDependency(alwaysTrue(), resideInAnyPackage("..bench.run", "..bench.summary", "..bench.etcd"))
+                .check(MainClasses.ALL);
+    }
+
+    @Test
+    void statisticsAndTables_useOnlyTheJdk() {
+        ModuleDependenciesTest.mayUse("bench.summary");
+    }
+}
