@@ -7,6 +7,7 @@ import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.ServerStatus;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +148,7 @@ final class FaultyEnsemble implements AutoCloseable {
         run(
                 "restore",
                 "--from=" + config(leader),
-                "--at=0x" + Long.toHexString(restorePoint),
+                "--at=" + Hex.of(restorePoint),
                 "--servers=" + connectString(),
                 "--admin=" + admins,
                 "--auth=digest:" + secret,

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak.recipes;
 
+import io.matriarch.wire.text.Hex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,8 +95,8 @@ final class SafetyChecker {
             return;
         }
         if (grant.token() <= before.token()) {
-            violated("the fencing token of " + grant.resource() + " went from 0x" + Long.toHexString(before.token())
-                    + " to 0x" + Long.toHexString(grant.token()));
+            violated("the fencing token of " + grant.resource() + " went from " + Hex.of(before.token()) + " to "
+                    + Hex.of(grant.token()));
         }
     }
 
