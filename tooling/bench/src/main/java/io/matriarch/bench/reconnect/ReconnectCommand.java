@@ -53,7 +53,7 @@ public final class ReconnectCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "500,5000",
             description = "Client counts to measure, separated by commas (default 500,5000).")
-    private List<Integer> clientCounts;
+    private List<Integer> clientCounts = List.of();
 
     @Option(
             names = "--rounds",

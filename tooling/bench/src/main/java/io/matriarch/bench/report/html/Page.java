@@ -145,6 +145,7 @@ public final class Page {
         return curves;
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void curve(StringBuilder html, ReportMetric metric) {
         Map<Implementation, NavigableMap<Double, Series>> curves = curves(metric);
         html.append(format("<figure><figcaption>%s (%s)</figcaption>", escape(metric.title()), metric.unit()))
