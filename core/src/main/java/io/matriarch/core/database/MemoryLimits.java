@@ -3,6 +3,7 @@ package io.matriarch.core.database;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.text.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -165,8 +166,8 @@ public final class MemoryLimits {
     private String usage(long treeBytes) {
         long usedBytes = ledger.localBytes(treeBytes);
         long limitBytes = ledger.localBytes(treeLimitBytes());
-        return "The tree uses about " + size(usedBytes) + " of heap, " + 100 * usedBytes / limitBytes + " % of the "
-                + size(limitBytes) + " limit of " + limitingServer();
+        return "The tree uses about " + Sizes.memory(usedBytes) + " of heap, " + 100 * usedBytes / limitBytes
+                + " % of the " + Sizes.memory(limitBytes) + " limit of " + limitingServer();
     }
 
     private String remedy() {
@@ -175,11 +176,6 @@ public final class MemoryLimits {
 
     private String limitingServer() {
         return memberLimitBytes >= ledger.treeLimitBytes() ? "this server" : "server " + limitedBy;
-    }
-
-    /** Formats a size for a log line. */
-    public static String size(long bytes) {
-        return bytes >= 10L << 20 ? (bytes >> 20) + " MB" : (bytes >> 10) + " KB";
     }
 
     private static void warn(EffectSink out, String text) {

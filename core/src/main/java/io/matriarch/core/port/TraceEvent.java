@@ -4,6 +4,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.text.Hex;
 import java.util.Locale;
 
 /**
@@ -385,14 +386,14 @@ public sealed interface TraceEvent {
     record SessionOpened(long sessionId, int timeoutMillis) implements OfSession, AtDebug {
         @Override
         public String sentence() {
-            return "opens session 0x" + Long.toHexString(sessionId) + " with a timeout of " + timeoutMillis + " ms";
+            return "opens session " + Hex.of(sessionId) + " with a timeout of " + timeoutMillis + " ms";
         }
     }
 
     record SessionClosed(long sessionId, String reason) implements OfSession, AtDebug {
         @Override
         public String sentence() {
-            return "closes session 0x" + Long.toHexString(sessionId) + ": " + reason;
+            return "closes session " + Hex.of(sessionId) + ": " + reason;
         }
     }
 
@@ -418,7 +419,7 @@ public sealed interface TraceEvent {
     record SessionMadeGlobal(long sessionId) implements OfSession, AtDebug {
         @Override
         public String sentence() {
-            return "upgrades local session 0x" + Long.toHexString(sessionId) + " to a global session";
+            return "upgrades local session " + Hex.of(sessionId) + " to a global session";
         }
     }
 
@@ -431,7 +432,7 @@ public sealed interface TraceEvent {
     record WriteTooLong(long sessionId, int opcode, long sizeBytes, int limitBytes) implements OfSession, AtWarn {
         @Override
         public String sentence() {
-            return "refuses a write of session 0x" + Long.toHexString(sessionId) + " (operation " + opcode
+            return "refuses a write of session " + Hex.of(sessionId) + " (operation " + opcode
                     + "): the transaction would be at least " + sizeBytes + " bytes, and the limit is " + limitBytes
                     + "; send smaller writes, or raise jute.maxbuffer on all servers and clients";
         }

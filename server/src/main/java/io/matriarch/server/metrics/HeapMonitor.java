@@ -7,6 +7,7 @@ import io.matriarch.core.peer.Peer;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.HeapLayout;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.wire.text.Sizes;
 import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +79,7 @@ public final class HeapMonitor {
     }
 
     private String warning() {
-        return "The live heap is " + MemoryLimits.size(liveBytes) + ", at least " + MemoryLimits.size(correctionBytes)
+        return "The live heap is " + Sizes.memory(liveBytes) + ", at least " + Sizes.memory(correctionBytes)
                 + " more than the server accounts for. Its memory limits are lower while that lasts."
                 + " Check Java agents and plugins, or raise -Xmx.";
     }

@@ -8,6 +8,7 @@ import io.matriarch.sim.history.HistoryReport;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.text.Hex;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ public final class ClientChecks {
         require(
                 history.isClosing(sessionId) || (homes.containsKey(sessionId) && !isGlobal),
                 Invariant.SESSION_ANSWER,
-                () -> "session 0x" + Long.toHexString(sessionId) + " is rejected although it was not closed");
+                () -> "session " + Hex.of(sessionId) + " is rejected although it was not closed");
     }
 
     /** Runs the checks that need the complete client history. */

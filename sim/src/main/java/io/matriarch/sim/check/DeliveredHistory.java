@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.SetDataTxn;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayList;
@@ -204,15 +205,14 @@ public final class DeliveredHistory {
         require(
                 earlier == null,
                 Invariant.ONE_TRANSACTION_PER_REQUEST,
-                () -> "request " + cxid + " of session 0x" + Long.toHexString(session) + " became "
+                () -> "request " + cxid + " of session " + Hex.of(session) + " became "
                         + (earlier == null ? "" : Zxids.show(earlier)) + " and " + Zxids.show(zxid));
         if (txn.header().type() != OpCode.ERROR) {
             Integer previous = lastCxid.put(session, cxid);
             require(
                     previous == null || previous < cxid,
                     Invariant.CLIENT_ORDER,
-                    () -> "request " + cxid + " of session 0x" + Long.toHexString(session) + " is executed after "
-                            + previous);
+                    () -> "request " + cxid + " of session " + Hex.of(session) + " is executed after " + previous);
         }
     }
 }

@@ -5,6 +5,7 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.CreateSessionTxn;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
@@ -73,8 +74,8 @@ public final class ExpiryChecks {
             require(
                     silentMillis >= timeoutMillis,
                     Invariant.SESSION_EXPIRY,
-                    () -> "server " + sid + " expires session 0x" + Long.toHexString(header.clientId()) + " "
-                            + silentMillis + " ms after its last activity; its timeout is " + timeoutMillis + " ms");
+                    () -> "server " + sid + " expires session " + Hex.of(header.clientId()) + " " + silentMillis
+                            + " ms after its last activity; its timeout is " + timeoutMillis + " ms");
         } else if (header.type() != OpCode.ERROR) {
             touched(header.clientId(), localNanos);
         }

@@ -6,6 +6,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.session.SessionIds;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.text.Hex;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -90,6 +91,6 @@ final class LocalSessionChecks {
     }
 
     private static String name(long sessionId) {
-        return "session 0x" + Long.toHexString(sessionId);
+        return "session " + Hex.of(sessionId);
     }
 }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.WatchEvent;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.CloseSessionTxn;
 import io.matriarch.wire.txn.CreateContainerTxn;
 import io.matriarch.wire.txn.CreateSessionTxn;
@@ -110,7 +111,7 @@ final class ReferenceTree {
             require(
                     openSessions.contains(session) || mayBeLocal(session, txn.body()),
                     Invariant.SESSION_ONCE,
-                    () -> Zxids.show(zxid) + " " + txn.body() + " belongs to session 0x" + Long.toHexString(session)
+                    () -> Zxids.show(zxid) + " " + txn.body() + " belongs to session " + Hex.of(session)
                             + ", which is not open");
         }
         if (txn.body() instanceof MultiTxn multi) {
@@ -166,7 +167,7 @@ final class ReferenceTree {
             require(
                     !openSessions.contains(session) && !closedAt.containsKey(session),
                     Invariant.SESSION_ONCE,
-                    () -> Zxids.show(zxid) + " creates session 0x" + Long.toHexString(session) + " a second time");
+                    () -> Zxids.show(zxid) + " creates session " + Hex.of(session) + " a second time");
             openSessions.add(session);
         } else if (body instanceof CloseSessionTxn close) {
             closeSession(zxid, session, close);
@@ -264,7 +265,7 @@ final class ReferenceTree {
         require(
                 close.paths() == null || owned.equals(Set.copyOf(close.paths())),
                 Invariant.SESSION_EPHEMERALS,
-                () -> Zxids.show(zxid) + " closes session 0x" + Long.toHexString(session) + " with " + close.paths()
+                () -> Zxids.show(zxid) + " closes session " + Hex.of(session) + " with " + close.paths()
                         + " but it owns " + new TreeSet<>(owned));
         for (String path : new TreeSet<>(owned)) {
             delete(zxid, path);

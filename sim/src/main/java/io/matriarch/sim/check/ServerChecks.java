@@ -20,6 +20,7 @@ import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.wire.text.Hex;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -350,9 +351,8 @@ public final class ServerChecks {
         require(
                 closed == null || closed > verified,
                 Invariant.SESSION_ANSWER,
-                () -> "server " + sid + " at " + Zxids.show(verified) + " resumes session 0x"
-                        + Long.toHexString(sessionId) + ", which ended at "
-                        + Zxids.show(Objects.requireNonNull(closed)));
+                () -> "server " + sid + " at " + Zxids.show(verified) + " resumes session " + Hex.of(sessionId)
+                        + ", which ended at " + Zxids.show(Objects.requireNonNull(closed)));
     }
 
     private void traced(TraceEvent event, long localNanos) {
@@ -541,8 +541,8 @@ public final class ServerChecks {
             require(
                     Set.copyOf(tree.ephemerals(session)).equals(Set.copyOf(expected.ephemerals(session))),
                     Invariant.SESSION_EPHEMERALS,
-                    () -> "server " + sid + " has " + tree.ephemerals(session) + " of session 0x"
-                            + Long.toHexString(session) + " instead of " + expected.ephemerals(session));
+                    () -> "server " + sid + " has " + tree.ephemerals(session) + " of session " + Hex.of(session)
+                            + " instead of " + expected.ephemerals(session));
         }
         Map<String, NodeState> present = expected.present();
         for (Map.Entry<String, NodeState> entry : present.entrySet()) {

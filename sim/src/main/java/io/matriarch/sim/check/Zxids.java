@@ -1,5 +1,7 @@
 package io.matriarch.sim.check;
 
+import io.matriarch.wire.text.Hex;
+
 /** Splits and formats zxids. */
 final class Zxids {
     private static final long COUNTER_MASK = 0xFFFFFFFFL;
@@ -15,6 +17,6 @@ final class Zxids {
     }
 
     static String show(long zxid) {
-        return "0x" + Long.toHexString(zxid);
+        return Hex.of(zxid);
     }
 }

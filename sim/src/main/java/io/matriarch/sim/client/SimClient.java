@@ -24,6 +24,7 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.client.WatchEvent;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -492,7 +493,7 @@ public final class SimClient {
     @Override
     public String toString() {
         Connection on = connection;
-        return "client " + id + " session 0x" + Long.toHexString(sessionId)
+        return "client " + id + " session " + Hex.of(sessionId)
                 + (on == null
                         ? " not connected"
                         : on.isEstablished ? " connected, " + on.unanswered.size() + " unanswered" : " connecting");

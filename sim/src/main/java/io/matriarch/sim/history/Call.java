@@ -3,6 +3,7 @@ package io.matriarch.sim.history;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.text.Hex;
 import org.jspecify.annotations.Nullable;
 
 /** One client request and its outcome. Times are in nanoseconds, from one monotonic clock shared by all clients. */
@@ -76,6 +77,6 @@ public class Call {
 
     @Override
     public String toString() {
-        return "client " + client + " session 0x" + Long.toHexString(sessionId) + " request " + xid + " " + request;
+        return "client " + client + " session " + Hex.of(sessionId) + " request " + xid + " " + request;
     }
 }

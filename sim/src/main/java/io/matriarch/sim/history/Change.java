@@ -1,6 +1,7 @@
 package io.matriarch.sim.history;
 
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.text.Hex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,6 @@ record Change(long above, long zxid, int type, @Nullable Bytes data, int version
 
     @Override
     public String toString() {
-        return "[" + cause + "] at 0x" + Long.toHexString(zxid);
+        return "[" + cause + "] at " + Hex.of(zxid);
     }
 }

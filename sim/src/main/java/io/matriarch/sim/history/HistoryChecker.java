@@ -8,6 +8,7 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -96,12 +97,14 @@ public final class HistoryChecker {
             if (zxid <= floor(call)) {
                 report(
                         HistoryRule.LINEARIZABLE_WRITES,
-                        call + " was written at " + show(zxid) + " though " + show(floor(call))
+                        call + " was written at " + Hex.of(zxid) + " though " + Hex.of(floor(call))
                                 + " was visible to a client before it was sent");
             }
             Call other = isExact(call) ? byZxid.put(zxid, call) : null;
             if (other != null) {
-                report(HistoryRule.ONE_ZXID_PER_WRITE, call + " and " + other + " were both written at " + show(zxid));
+                report(
+                        HistoryRule.ONE_ZXID_PER_WRITE,
+                        call + " and " + other + " were both written at " + Hex.of(zxid));
             }
         }
     }
@@ -111,7 +114,7 @@ public final class HistoryChecker {
         if (call.isAfterSync() && reply != null && isAnswer(reply) && reply.zxid() < floor(call)) {
             report(
                     HistoryRule.FRESH_AFTER_SYNC,
-                    call + " shows the state at " + show(reply.zxid()) + " though " + show(floor(call))
+                    call + " shows the state at " + Hex.of(reply.zxid()) + " though " + Hex.of(floor(call))
                             + " was visible to a client before its sync was sent");
         }
     }
@@ -143,8 +146,8 @@ public final class HistoryChecker {
                     if (reply.zxid() < seen) {
                         report(
                                 HistoryRule.SESSION_ORDER,
-                                call + " gets a reply at " + show(reply.zxid()) + " after its client saw "
-                                        + show(seen));
+                                call + " gets a reply at " + Hex.of(reply.zxid()) + " after its client saw "
+                                        + Hex.of(seen));
                     }
                     seen = Math.max(seen, reply.zxid());
                     watches.replied(call, reply);
@@ -168,7 +171,7 @@ public final class HistoryChecker {
                     || changes.between(path, false, last.zxid(), Long.MAX_VALUE).stream()
                             .anyMatch(Change::isDeletion);
             if (!isPossible) {
-                report(HistoryRule.TRUE_READ, call + " finds nothing at " + show(reply.zxid()) + " after " + last);
+                report(HistoryRule.TRUE_READ, call + " finds nothing at " + Hex.of(reply.zxid()) + " after " + last);
             }
         } else if (reply.body() instanceof Response.Data found) {
             found(call, reply, path, last, found);
@@ -178,7 +181,7 @@ public final class HistoryChecker {
     private void found(Call call, Reply reply, String path, @Nullable Change last, Response.Data found) {
         Stat stat = found.stat();
         if (last != null && stat.mzxid() < last.zxid() && last.above() >= stat.mzxid()) {
-            report(HistoryRule.TRUE_READ, call + " reads " + found + " at " + show(reply.zxid()) + " after " + last);
+            report(HistoryRule.TRUE_READ, call + " reads " + found + " at " + Hex.of(reply.zxid()) + " after " + last);
         }
         boolean isWritten = changes.between(path, false, stat.mzxid() - 1, Long.MAX_VALUE).stream()
                         .anyMatch(change -> !change.isDeletion()
@@ -232,9 +235,5 @@ public final class HistoryChecker {
     private static boolean isExact(Call call) {
         Response body = requireNonNull(call.reply()).body();
         return body instanceof Response.CreatedWithStat || body instanceof Response.StatOnly;
-    }
-
-    private static String show(long zxid) {
-        return "0x" + Long.toHexString(zxid);
     }
 }

@@ -4,6 +4,7 @@ import io.matriarch.sim.history.HistoryReport.Violation;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.WatchEvent;
+import io.matriarch.wire.text.Hex;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,8 +90,8 @@ final class Watches {
         if (missed != null && !(claiming.contains(watch) && event.type() == WatchEvent.NODE_CREATED)) {
             report(
                     HistoryRule.TRUE_WATCH_EVENT,
-                    "receives " + event + " at " + show(zxid) + " for a watch on " + watch + " set at " + show(since)
-                            + ", but " + missed + " came before");
+                    "receives " + event + " at " + Hex.of(zxid) + " for a watch on " + watch + " set at "
+                            + Hex.of(since) + ", but " + missed + " came before");
             return true;
         }
         boolean isWrongKind = changes.between(watch.path, watch.ofChildren, zxid - 1, zxid).stream()
@@ -98,7 +99,7 @@ final class Watches {
         if (isWrongKind) {
             report(
                     HistoryRule.TRUE_WATCH_EVENT,
-                    "receives " + event + " at " + show(zxid) + ", but the change at that zxid has another type");
+                    "receives " + event + " at " + Hex.of(zxid) + ", but the change at that zxid has another type");
         }
         return true;
     }
@@ -129,8 +130,8 @@ final class Watches {
             }
             report(
                     HistoryRule.WATCH_BEFORE_REPLY,
-                    "gets the reply to " + call + " at " + show(reply.zxid()) + " before the event for " + missed.change
-                            + " on " + missed.watch + ", watched since " + show(missed.since));
+                    "gets the reply to " + call + " at " + Hex.of(reply.zxid()) + " before the event for "
+                            + missed.change + " on " + missed.watch + ", watched since " + Hex.of(missed.since));
             armed.remove(missed.watch);
         }
         WatchedReads.forEach(
@@ -161,9 +162,5 @@ final class Watches {
 
     private void report(HistoryRule rule, String text) {
         violations.accept(new Violation(rule, "client " + client + " " + text));
-    }
-
-    private static String show(long zxid) {
-        return "0x" + Long.toHexString(zxid);
     }
 }

@@ -4,6 +4,7 @@ import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.text.Hex;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one disk hang at a time in a {@link HangingPlan} run, and checks that the hang is detected. */
@@ -109,7 +110,7 @@ final class DiskHangInjector {
         if (client.lostSessionId() != 0) {
             throw new InvariantViolation(
                     Invariant.SESSION_KEPT,
-                    "session 0x" + Long.toHexString(client.lostSessionId()) + " of client " + client.node()
+                    "session " + Hex.of(client.lostSessionId()) + " of client " + client.node()
                             + " expired although the client was active");
         }
     }

@@ -10,6 +10,7 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import java.util.Locale;
 
@@ -79,8 +80,7 @@ final class TraceText {
 
     private static String txn(Bytes payload) {
         Txn txn = Txn.decode(payload);
-        return "of 0x" + Long.toHexString(txn.header().clientId()) + "/"
-                + txn.header().cxid() + " " + txn.body();
+        return "of " + Hex.of(txn.header().clientId()) + "/" + txn.header().cxid() + " " + txn.body();
     }
 
     private static String frame(Bytes frame) {

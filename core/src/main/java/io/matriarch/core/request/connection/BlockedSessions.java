@@ -1,6 +1,7 @@
 package io.matriarch.core.request.connection;
 
 import io.matriarch.core.request.BlockedSession.Contact;
+import io.matriarch.wire.text.Hex;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -36,7 +37,7 @@ public final class BlockedSessions {
 
     private void close(ClientConnection link, Contact contact) {
         blocked.put(link.sessionId(), contact);
-        connections.close(link, "a test blocked session 0x" + Long.toHexString(link.sessionId()));
+        connections.close(link, "a test blocked session " + Hex.of(link.sessionId()));
     }
 
     public Contact contact(long sessionId) {

@@ -12,6 +12,7 @@ import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.core.watch.WatchTable;
 import io.matriarch.wire.Id;
+import io.matriarch.wire.text.Hex;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -159,7 +160,7 @@ public final class ClientConnections {
     public void closeOf(long sessionId, @Nullable ClientConnection but, String where) {
         ClientConnection link = bySession.get(sessionId);
         if (link != null && link != but) {
-            close(link, "session 0x" + Long.toHexString(sessionId) + " moved to another " + where);
+            close(link, "session " + Hex.of(sessionId) + " moved to another " + where);
         }
     }
 

@@ -17,6 +17,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.quorum.SessionTouch;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class ClientSessions {
         if (local.remove(sessionId)) {
             closed(sessionId, "closed by " + who);
             if (link != null) {
-                connections.close(link, who + " closed session 0x" + Long.toHexString(sessionId));
+                connections.close(link, who + " closed session " + Hex.of(sessionId));
             }
         } else if (leader != null) {
             leader.submit(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, WriteRequest.OPERATOR));

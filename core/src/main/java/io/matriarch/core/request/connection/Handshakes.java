@@ -13,6 +13,7 @@ import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.SessionPassword;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -94,8 +95,8 @@ public final class Handshakes {
                     now,
                     link,
                     Cause.AHEAD,
-                    "it has seen zxid 0x" + Long.toHexString(request.lastZxidSeen()) + ", but this server is at 0x"
-                            + Long.toHexString(lastApplied));
+                    "it has seen zxid " + Hex.of(request.lastZxidSeen()) + ", but this server is at "
+                            + Hex.of(lastApplied));
             return;
         }
         link.negotiate(request, config, serving.isReadOnly());
@@ -104,21 +105,14 @@ public final class Handshakes {
         } else if (serving.isReadOnly() && !sessions.isLocal(request.sessionId())) {
             // Without a quorum it is unknown whether the session is alive, so do not report it as expired.
             connections.refuse(
-                    now,
-                    link,
-                    Cause.NO_QUORUM,
-                    "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
+                    now, link, Cause.NO_QUORUM, "there is no quorum to resume session " + Hex.of(request.sessionId()));
         } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
             link.bind(request.sessionId());
             newcomers.returned(now);
             resume(now, link);
         } else {
             // Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23).
-            reject(
-                    now,
-                    link,
-                    Cause.WRONG_PASSWORD,
-                    "wrong session password for 0x" + Long.toHexString(request.sessionId()));
+            reject(now, link, Cause.WRONG_PASSWORD, "wrong session password for " + Hex.of(request.sessionId()));
         }
     }
 
@@ -266,7 +260,7 @@ public final class Handshakes {
             accept(now, link);
             return link;
         }
-        reject(now, link, Cause.EXPIRED, "session 0x" + Long.toHexString(sessionId) + " has expired");
+        reject(now, link, Cause.EXPIRED, "session " + Hex.of(sessionId) + " has expired");
         return null;
     }
 

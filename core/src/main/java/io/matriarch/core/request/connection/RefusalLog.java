@@ -7,6 +7,7 @@ import io.matriarch.core.request.read.ReadWork;
 import io.matriarch.wire.client.KeeperRequest;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class RefusalLog {
     }
 
     private static String describe(ClientConnection link) {
-        return "session 0x" + Long.toHexString(link.sessionId()) + " at " + link.address();
+        return "session " + Hex.of(link.sessionId()) + " at " + link.address();
     }
 
     private void log(Now now, Cause cause, String text, int maxLines) {

@@ -24,6 +24,7 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import java.util.Objects;
 
@@ -169,7 +170,7 @@ final class Responder {
         if (result.err() == ErrorCode.SESSION_MOVED) {
             // No reply is sent. Marking the write as resolved keeps it from being recorded as an orphan.
             link.requests().resolve(write, Reply.failed(write.xid(), 0, ErrorCode.SESSION_MOVED));
-            connections.close(link, "session 0x" + Long.toHexString(link.sessionId()) + " moved to another server");
+            connections.close(link, "session " + Hex.of(link.sessionId()) + " moved to another server");
             return true;
         }
         resolve(now, write, WriteReplies.of(write, txn, result));

@@ -8,6 +8,7 @@ import io.matriarch.core.request.connection.ClientSessions;
 import io.matriarch.core.request.connection.ConnectionTimeouts;
 import io.matriarch.core.request.connection.Evictions;
 import io.matriarch.core.request.connection.Handshakes;
+import io.matriarch.wire.text.Hex;
 
 /** Combines the deadlines of the parts of a {@link ClientService}, and runs the work that is due. */
 final class ServiceTimer {
@@ -71,7 +72,7 @@ final class ServiceTimer {
             sessions.closed(expired, "expired");
             ClientConnection link = connections.of(expired);
             if (link != null) {
-                connections.close(link, "session 0x" + Long.toHexString(expired) + " expired");
+                connections.close(link, "session " + Hex.of(expired) + " expired");
             }
         }
     }

@@ -13,6 +13,7 @@ import io.matriarch.core.request.connection.OrphanedWrites;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.core.request.keeper.KeeperService;
 import io.matriarch.wire.client.KeeperRequest;
+import io.matriarch.wire.text.Hex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,7 @@ final class ServingTransitions {
         boolean isInDoubt = lost != null && through.mayYetPropose(lost);
         for (ClientConnection link : connections.copy()) {
             if (link.isEstablished() && !sessions.isKnown(link.sessionId())) {
-                connections.close(link, "session 0x" + Long.toHexString(link.sessionId()) + " ended");
+                connections.close(link, "session " + Hex.of(link.sessionId()) + " ended");
             } else if (keeper.lacksLeaderSupport() && usesKeeperWrites(link)) {
                 connections.close(link, "it uses Keeper's operations, which the new leader does not support");
             } else if (link.requests().hasWriteInFlight()

@@ -11,6 +11,7 @@ import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.TxnResult;
 import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ final class TransactionOutcomes {
 
     /** Handles a transaction of the connection's session that the connection is not waiting for. */
     private void foreign(ClientConnection link, TxnHeader header) {
-        String session = "session 0x" + Long.toHexString(link.sessionId());
+        String session = "session " + Hex.of(link.sessionId());
         if (!serving.hasQuorum()) {
             connections.close(link, session + " wrote through another server");
         } else if (header.type() == OpCode.ERROR && !sessions.isKnown(link.sessionId())) {
@@ -94,7 +95,7 @@ final class TransactionOutcomes {
         boolean isAsked = last != null && last.opcode() == OpCode.CLOSE_SESSION;
         sessions.closed(sessionId, isAsked ? "closed by its client" : "expired");
         if (!isAsked) {
-            connections.close(link, "session 0x" + Long.toHexString(sessionId) + " expired");
+            connections.close(link, "session " + Hex.of(sessionId) + " expired");
             return null;
         }
         last.closeAfterReply();

@@ -9,6 +9,8 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.text.Hex;
+import io.matriarch.wire.text.Sizes;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -65,7 +67,7 @@ final class WriteAdmission {
                 () -> write(growth.path()) + " exceeds "
                         + (growth.kind() == TreeGrowth.Kind.DATA
                                 ? "the tree limit"
-                                : "the session's share of the " + MemoryLimits.size(limits.reserveBytes())
+                                : "the session's share of the " + Sizes.memory(limits.reserveBytes())
                                         + " reserve for coordination"));
         return ErrorCode.BAD_ARGUMENTS;
     }
@@ -90,7 +92,7 @@ final class WriteAdmission {
         reject(
                 Shortage.PROPOSALS,
                 call,
-                () -> write(pathOf(request)) + " exceeds the limit of " + MemoryLimits.size(limitBytes()));
+                () -> write(pathOf(request)) + " exceeds the limit of " + Sizes.memory(limitBytes()));
         return ErrorCode.OPERATION_TIMEOUT;
     }
 
@@ -170,7 +172,7 @@ final class WriteAdmission {
     }
 
     private static String client(Call call) {
-        return "session 0x" + Long.toHexString(call.sessionId())
+        return "session " + Hex.of(call.sessionId())
                 + call.identities().stream()
                         .filter(id -> "ip".equals(id.scheme()))
                         .findFirst()

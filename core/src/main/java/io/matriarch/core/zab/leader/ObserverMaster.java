@@ -22,6 +22,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
 import io.matriarch.wire.quorum.SessionTouch;
 import io.matriarch.wire.quorum.TreeLimit;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -236,10 +237,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
             // The leader sees one connection for all observers here, so it cannot reject this stale request
             // (CLIENT-3.2). Dropping the request alone would leave its client waiting forever. This is rare: the client
             // has moved to another server.
-            links.drop(
-                    link,
-                    link.who() + " writes for session 0x" + Long.toHexString(request.sessionId())
-                            + ", which has moved");
+            links.drop(link, link.who() + " writes for session " + Hex.of(request.sessionId()) + ", which has moved");
             return;
         }
         forwarding.relay(packet);
