@@ -37,13 +37,13 @@ public final class Server implements Upstream {
     /** Sessions that another server owns. */
     public final Set<Long> moved = new HashSet<>();
 
-    /** Whether what it was given before it was suspended may be under way still. */
+    /** Whether requests from before a suspension may still be in flight. */
     public boolean mayYetPropose = true;
 
     /** Responds to a sync like a leader that has nothing to commit. */
     public boolean syncsWithinCall;
 
-    /** Whether the leader is one of ours. */
+    /** Whether the leader runs Matriarch. */
     public boolean revalidatesBehindWrites;
 
     /** Whether {@link #settle} also takes the turns that sliced work needs. */

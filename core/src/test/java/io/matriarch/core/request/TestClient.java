@@ -98,22 +98,22 @@ public final class TestClient {
     // --- what came back ------------------------------------------------------------------------------------------
 
     /** Replies and notifications since the last call, and "closed", "paused", "resumed"; in short form. */
-    public List<String> heard() {
-        List<String> heard = new ArrayList<>();
+    public List<String> received() {
+        List<String> received = new ArrayList<>();
         for (; seen < server.effects.size(); seen++) {
             Effect effect = server.effects.get(seen);
             if (effect instanceof Effect.SendReply sent && sent.link().equals(link)) {
-                heard.add(text(sent.reply()));
+                received.add(text(sent.reply()));
             } else if (effect instanceof Effect.CloseLink close && close.link().equals(link)) {
-                heard.add("closed");
+                received.add("closed");
             } else if (effect instanceof Effect.PauseReads pause && pause.link().equals(link)) {
-                heard.add("paused");
+                received.add("paused");
             } else if (effect instanceof Effect.ResumeReads resume
                     && resume.link().equals(link)) {
-                heard.add("resumed");
+                received.add("resumed");
             }
         }
-        return heard;
+        return received;
     }
 
     /** The only reply since the last look, after everything passed on took effect. */

@@ -87,7 +87,7 @@ public final class ClientAuthenticator {
                 // Compat: ZooKeeper also fails on a null token.
                 connections.close(request.link(), "null SASL token");
             } else if (rules.verifiedByHost().contains(AuthenticationRules.SASL)) {
-                askHost(request, AuthenticationRules.SASL, sasl.token());
+                requestVerification(request, AuthenticationRules.SASL, sasl.token());
             } else if (request.link().traffic().countUnsupportedSasl() > MAX_UNSUPPORTED_SASL_REQUESTS) {
                 connections.close(request.link(), "too many SASL requests, and SASL is not enabled on this server");
             } else {
@@ -101,7 +101,7 @@ public final class ClientAuthenticator {
         if (scheme != null
                 && !scheme.equals(AuthenticationRules.SASL)
                 && rules.verifiedByHost().contains(scheme)) {
-            askHost(request, scheme, auth.auth());
+            requestVerification(request, scheme, auth.auth());
             return;
         }
         if (CERTIFICATE.equals(scheme) && isOf(CERTIFICATE, request.link())) {
@@ -130,7 +130,7 @@ public final class ClientAuthenticator {
         }
     }
 
-    private void askHost(QueuedRequest request, String scheme, @Nullable Bytes proof) {
+    private void requestVerification(QueuedRequest request, String scheme, @Nullable Bytes proof) {
         request.link().requests().beginVerification(request);
         out.emit(new Effect.JudgeProof(request.link().id(), scheme, proof));
     }

@@ -156,10 +156,10 @@ public final class ClientConnections {
         close(link, reason);
     }
 
-    /** Closes the connection of a session that has moved, unless that connection is {@code but}. */
-    public void closeOf(long sessionId, @Nullable ClientConnection but, String where) {
+    /** Closes the connection of a session that has moved, unless that connection is {@code except}. */
+    public void closeOf(long sessionId, @Nullable ClientConnection except, String where) {
         ClientConnection link = bySession.get(sessionId);
-        if (link != null && link != but) {
+        if (link != null && link != except) {
             close(link, "session " + Hex.of(sessionId) + " moved to another " + where);
         }
     }

@@ -88,15 +88,15 @@ public final class ClientSessions {
     }
 
     /** Records activity without a request: the client is reading responses, or this server has paused reading from it. */
-    public void heardOf(Now now, ClientConnection link) {
+    public void recordActivity(Now now, ClientConnection link) {
         link.timers().heard(now);
         if (link.isEstablished()) {
-            heardOf(now, link.sessionId(), link.timeoutMillis());
+            recordActivity(now, link.sessionId(), link.timeoutMillis());
         }
     }
 
     /** Records activity of the session, which postpones its expiry. */
-    public void heardOf(Now now, long sessionId, int timeoutMillis) {
+    public void recordActivity(Now now, long sessionId, int timeoutMillis) {
         lastHeard = now;
         if (!local.touch(now, sessionId, timeoutMillis)) {
             touch(now, sessionId, timeoutMillis);
@@ -164,14 +164,14 @@ public final class ClientSessions {
     /** Returns the global sessions that were active since the last call, with their timeouts. */
     public List<SessionTouch> touches() {
         List<SessionTouch> touches = new ArrayList<>(touched.size());
-        for (SessionActivity each : heardOf()) {
+        for (SessionActivity each : drainActivity()) {
             touches.add(new SessionTouch(each.sessionId(), each.timeoutMillis()));
         }
         return touches;
     }
 
     /** Like {@link #touches}, but includes the time of each session's last activity. */
-    public List<SessionActivity> heardOf() {
+    public List<SessionActivity> drainActivity() {
         List<SessionActivity> heard = new ArrayList<>(touched.size());
         for (Touch touch : touched.values()) {
             heard.add(new SessionActivity(touch.sessionId, touch.timeoutMillis, touch.at));

@@ -58,7 +58,7 @@ public final class ConnectionTimeouts {
     }
 
     /** Schedules the next scan one full interval from now. */
-    public void pause(Now now) {
+    public void scheduleScan(Now now) {
         nextScanNanos = now.plusMillis(Math.max(1, config.tickMillis() / SCANS_PER_TICK));
     }
 
@@ -69,15 +69,15 @@ public final class ConnectionTimeouts {
         }
     }
 
-    public void close(Now now) {
+    public void scan(Now now) {
         noteEndOfLease(now);
-        pause(now);
+        scheduleScan(now);
         for (ClientConnection link : connections.copy()) {
             link.requests().trim();
             link.output().trim();
             boolean isServed = serving.serves(now, link);
             if (link.requests().isPaused() && isServed) {
-                sessions.heardOf(now, link);
+                sessions.recordActivity(now, link);
             }
             String reason = reason(now, link, isServed);
             if (reason != null) {

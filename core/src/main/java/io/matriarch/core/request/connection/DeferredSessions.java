@@ -24,20 +24,20 @@ final class DeferredSessions {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
     /** A ring buffer of the most recent reconnect times. The oldest is at index {@link #oldest}. */
-    private final long[] returns = new long[BURST_SIZE];
+    private final long[] resumeNanos = new long[BURST_SIZE];
 
     private int oldest;
     private int count;
 
     /** Records that a client is resuming its session. */
-    void returned(Now now) {
-        returns[oldest] = now.nanos();
+    void resumed(Now now) {
+        resumeNanos[oldest] = now.nanos();
         oldest = (oldest + 1) % BURST_SIZE;
         count = Math.min(BURST_SIZE, count + 1);
     }
 
     private long burstEndNanos() {
-        return returns[oldest] + BURST_MILLIS * 1_000_000L;
+        return resumeNanos[oldest] + BURST_MILLIS * 1_000_000L;
     }
 
     /** Whether the connection must wait for its new session. If so, the connection is queued. */

@@ -34,7 +34,7 @@ public final class Handshakes {
     private final OrphanedWrites orphans;
     private final ClientOutput output;
 
-    private final DeferredSessions newcomers = new DeferredSessions();
+    private final DeferredSessions deferred = new DeferredSessions();
 
     /** Connections whose session is being created, by session id. */
     private final Map<Long, ClientConnection> creating = new HashMap<>();
@@ -65,7 +65,7 @@ public final class Handshakes {
 
     /** Discards the pending handshakes, because their responses will never arrive. */
     public void clear() {
-        newcomers.clear();
+        deferred.clear();
         creating.clear();
         revalidating.clear();
     }
@@ -108,7 +108,7 @@ public final class Handshakes {
                     now, link, Cause.NO_QUORUM, "there is no quorum to resume session " + Hex.of(request.sessionId()));
         } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
             link.bind(request.sessionId());
-            newcomers.returned(now);
+            deferred.resumed(now);
             resume(now, link);
         } else {
             // Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23).
@@ -124,7 +124,7 @@ public final class Handshakes {
             openLocal(now, link);
         } else {
             link.awaitCreation();
-            if (!newcomers.mustWait(now, link)) {
+            if (!deferred.mustWait(now, link)) {
                 create(now, link);
             }
         }
@@ -150,17 +150,17 @@ public final class Handshakes {
 
     /** Returns the time of the next {@link #tick}, or Long.MAX_VALUE if no session creation is deferred. */
     public long deadlineNanos() {
-        return Math.min(newcomers.deadlineNanos(), releaseNanos);
+        return Math.min(deferred.deadlineNanos(), releaseNanos);
     }
 
     /** Creates the deferred sessions that are now due. */
     public void tick(Now now) {
-        ClientConnection link = newcomers.next(now);
+        ClientConnection link = deferred.next(now);
         while (link != null) {
             if (link.isOpen()) {
                 create(now, link);
             }
-            link = newcomers.next(now);
+            link = deferred.next(now);
         }
     }
 
@@ -242,12 +242,12 @@ public final class Handshakes {
 
     /** Handles the leader's response to a revalidation. Returns the connection, or null if it is closed or the session has expired. */
     public @Nullable ClientConnection revalidated(Now now, long sessionId, boolean isValid) {
-        ArrayDeque<ClientConnection> asking = revalidating.get(sessionId);
-        if (asking == null) {
+        ArrayDeque<ClientConnection> waiting = revalidating.get(sessionId);
+        if (waiting == null) {
             return null;
         }
-        ClientConnection link = asking.poll();
-        if (asking.isEmpty()) {
+        ClientConnection link = waiting.poll();
+        if (waiting.isEmpty()) {
             revalidating.remove(sessionId);
         }
         if (serving.upstream().revalidatesBehindWrites()) {
@@ -268,7 +268,7 @@ public final class Handshakes {
         output.send(link, link.establish(now));
         connections.closeOf(link.sessionId(), link, "connection");
         connections.established(link);
-        sessions.heardOf(now, link.sessionId(), link.timeoutMillis());
+        sessions.recordActivity(now, link.sessionId(), link.timeoutMillis());
     }
 
     private void reject(Now now, ClientConnection link, Cause cause, String reason) {

@@ -26,7 +26,7 @@ public final class ServingState {
     }
 
     /** Sets the upstream; null means that there is no quorum. */
-    public void through(@Nullable Upstream next) {
+    public void forwardTo(@Nullable Upstream next) {
         upstream = next;
     }
 
@@ -35,8 +35,8 @@ public final class ServingState {
         return isReadOnly;
     }
 
-    public void readOnly(boolean isSo) {
-        isReadOnly = isSo;
+    public void setReadOnly(boolean isEnabled) {
+        isReadOnly = isEnabled;
     }
 
     /** Whether frames on this connection are processed now. */
@@ -60,8 +60,8 @@ public final class ServingState {
     public boolean extendLease(Now now, long untilNanos) {
         boolean wasOver = isEndSeen || isLeaseOver(now);
         leaseEndNanos = untilNanos;
-        boolean goesOn = wasOver && !isLeaseOver(now);
-        isEndSeen &= !goesOn;
-        return goesOn;
+        boolean isRenewed = wasOver && !isLeaseOver(now);
+        isEndSeen &= !isRenewed;
+        return isRenewed;
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * has disconnected. Every server reports the deletion of ephemeral znodes when a session ends.
  */
 final class AuditTrail implements TreeListener {
-    private final boolean isKept;
+    private final boolean isEnabled;
     private final TreeListener watches;
     private final WriterReports writers;
     private final EffectSink out;
@@ -46,8 +46,8 @@ final class AuditTrail implements TreeListener {
     private final List<String> deletedPaths = new ArrayList<>();
 
     /** Creates an audit trail that passes every tree change on to {@code watches}. */
-    AuditTrail(boolean isKept, TreeListener watches, WriterReports writers, EffectSink out) {
-        this.isKept = isKept;
+    AuditTrail(boolean isEnabled, TreeListener watches, WriterReports writers, EffectSink out) {
+        this.isEnabled = isEnabled;
         this.watches = watches;
         this.writers = writers;
         this.out = out;
@@ -55,13 +55,13 @@ final class AuditTrail implements TreeListener {
 
     /** Returns the listener that the tree must notify of its changes. */
     TreeListener changes() {
-        return isKept ? this : watches;
+        return isEnabled ? this : watches;
     }
 
     /** Records that the request was forwarded to the leader. */
     void forwarded(QueuedRequest request) {
         writers.forwarded(request);
-        if (isKept && !request.isSync() && request.opcode() != OpCode.CLOSE_SESSION) {
+        if (isEnabled && !request.isSync() && request.opcode() != OpCode.CLOSE_SESSION) {
             inFlight.computeIfAbsent(request.link().sessionId(), session -> new ArrayDeque<>(2))
                     .add(request);
         }
@@ -69,7 +69,7 @@ final class AuditTrail implements TreeListener {
 
     /** Reports the audit events of an applied transaction. */
     void applied(Txn txn, TxnResult result) {
-        if (!isKept) {
+        if (!isEnabled) {
             return;
         }
         long sessionId = txn.header().clientId();

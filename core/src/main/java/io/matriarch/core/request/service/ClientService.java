@@ -234,7 +234,7 @@ public final class ClientService {
 
     /** Like {@link #touches}, but includes the time of each session's last activity. Both methods drain the same list. */
     public List<SessionActivity> drainActivity() {
-        return sessions.heardOf();
+        return sessions.drainActivity();
     }
 
     // --- outcomes ------------------------------------------------------------------------------------------------

@@ -73,7 +73,7 @@ final class ConnectionEvents {
 
     void clientUp(Now now, Event.ClientLinkUp client) {
         if (connections.all().isEmpty()) {
-            timeouts.pause(now);
+            timeouts.scheduleScan(now);
         }
         deferred.start(now);
         connections.add(now, client, sessions.rules().hasLinearizableReads());
@@ -88,7 +88,7 @@ final class ConnectionEvents {
         timeouts.noteEndOfLease(now);
         if (link.isEstablished()) {
             // Touch the session now, because the request may be held for a long time.
-            sessions.heardOf(now, link.sessionId(), link.timeoutMillis());
+            sessions.recordActivity(now, link.sessionId(), link.timeoutMillis());
         }
         intake.take(now, link, frame);
         memory.enforce(now);
@@ -111,7 +111,7 @@ final class ConnectionEvents {
             return false;
         }
         output.window().taken(link.output());
-        sessions.heardOf(now, link);
+        sessions.recordActivity(now, link);
         intake.takeHeld(now, link);
         intake.sendToWaiting(now);
         memory.enforce(now);
@@ -131,7 +131,7 @@ final class ConnectionEvents {
     /** Keeps a session alive while the host does not read its requests. */
     private void delayed(Now now, @Nullable ClientConnection link) {
         if (link != null && serving.serves(now, link)) {
-            sessions.heardOf(now, link);
+            sessions.recordActivity(now, link);
         }
     }
 }

@@ -163,12 +163,12 @@ final class RequestPipeline {
     }
 
     private void refuseIfLeaderCannotRead(QueuedRequest request) {
-        Request asked = request.reply() == null && isForwarded(request.opcode()) ? request.request() : null;
-        if (asked == null) {
+        Request write = request.reply() == null && isForwarded(request.opcode()) ? request.request() : null;
+        if (write == null) {
             return;
         }
-        if ((LegacyWriteCompatibility.isUnsupported(asked) && serving.upstream().isOf34())
-                || keeper.isUnsupportedWrite(asked)) {
+        if ((LegacyWriteCompatibility.isUnsupported(write) && serving.upstream().isOf34())
+                || keeper.isUnsupportedWrite(write)) {
             request.refuse(ErrorCode.UNIMPLEMENTED, lastApplied());
         }
     }

@@ -54,7 +54,7 @@ final class ServiceTimer {
         deferred.takeTurn(now);
         boolean isOverdue = timeouts.isDue(now);
         if (isOverdue) {
-            timeouts.close(now);
+            timeouts.scan(now);
             connections.claims().retain(sessions::isKnown);
         }
         if (isOverdue || now.isAtOrAfter(memory.deadlineNanos())) {

@@ -73,7 +73,7 @@ final class ServingTransitions {
             suspend(now, "the leader changed");
         }
         endReadOnly("the quorum is available again");
-        serving.through(through);
+        serving.forwardTo(through);
         keeper.logChange();
         sessions.local().startClocks(now);
         // A held request would otherwise overtake those of its connection that are not resent yet, and be resent with
@@ -120,7 +120,7 @@ final class ServingTransitions {
         if (!serving.hasQuorum()) {
             return;
         }
-        serving.through(null);
+        serving.forwardTo(null);
         lost = mayPropose;
         sessions.local().stopClocks();
         for (ClientConnection link : connections.copy()) {
@@ -145,7 +145,7 @@ final class ServingTransitions {
         if (serving.hasQuorum()) {
             throw new IllegalStateException("a server that has a quorum cannot enter read-only mode");
         }
-        serving.readOnly(true);
+        serving.setReadOnly(true);
         sessions.local().startClocks(now);
         out.trace(new TraceEvent.ReadOnlyChanged(true));
         intake.takeAllHeld(now);
@@ -156,7 +156,7 @@ final class ServingTransitions {
         if (!serving.isReadOnly()) {
             return;
         }
-        serving.readOnly(false);
+        serving.setReadOnly(false);
         sessions.local().stopClocks();
         out.trace(new TraceEvent.ReadOnlyChanged(false));
         sessions.local().endReadOnly();

@@ -92,9 +92,9 @@ final class TransactionOutcomes {
             return null;
         }
         QueuedRequest last = link.requests().last();
-        boolean isAsked = last != null && last.opcode() == OpCode.CLOSE_SESSION;
-        sessions.closed(sessionId, isAsked ? "closed by its client" : "expired");
-        if (!isAsked) {
+        boolean isRequested = last != null && last.opcode() == OpCode.CLOSE_SESSION;
+        sessions.closed(sessionId, isRequested ? "closed by its client" : "expired");
+        if (!isRequested) {
             connections.close(link, "session " + Hex.of(sessionId) + " expired");
             return null;
         }

@@ -37,7 +37,7 @@ final class WriteReplies {
         TxnBody body = txn.body();
         Response response = body instanceof MultiTxn multi
                 ? multi(request, multi, result)
-                : body(asked(request.request(), txn.header().type()), body, result);
+                : body(responseType(request.request(), txn.header().type()), body, result);
         return new Reply(request.xid(), zxid, ErrorCode.OK, response);
     }
 
@@ -64,8 +64,8 @@ final class WriteReplies {
         for (int i = 0; i < multi.parts().size(); i++) {
             SubTxn part = multi.parts().get(i);
             TxnResult partResult = result.parts().get(i);
-            Request op = request.request() instanceof Request.Multi asked
-                    ? asked.ops().get(results.size())
+            Request op = request.request() instanceof Request.Multi requested
+                    ? requested.ops().get(results.size())
                     : null;
             if (KeeperParts.isOfDescendant(op, part)) {
                 continue;
@@ -73,7 +73,7 @@ final class WriteReplies {
                 results.add(new OpResult(op.opcode(), ErrorCode.OK, KeeperParts.response(extension)));
                 continue;
             }
-            int type = asked(op, part.type());
+            int type = responseType(op, part.type());
             results.add(
                     isFailed || partResult.err() != ErrorCode.OK
                             ? OpResult.failed(err(request, partResult))
@@ -86,7 +86,7 @@ final class WriteReplies {
      * Returns the type of the response. With ZooKeeper 3.4 members, a create2 is logged as a create but still gets a create2 response
      * (ZAB-19).
      */
-    private static int asked(@Nullable Request request, int type) {
+    private static int responseType(@Nullable Request request, int type) {
         return type == OpCode.CREATE && request != null && request.opcode() == OpCode.CREATE2 ? OpCode.CREATE2 : type;
     }
 

@@ -78,7 +78,7 @@ class AccessControlTest {
 
     /** CLIENT-11.4: the name in a certificate counts from the first request on, beside the address. */
     @Test
-    void whoShowedACertificateIsKnownByItsSubject() {
+    void aCertificateSubjectIsAnIdentity() {
         Id subject = new Id("x509", "CN=pat,O=example");
         Event.ClientLinkUp client = new Event.ClientLinkUp(new LinkId(1), "10.1.2.3", List.of(subject));
         List<Id> identities = new ClientIdentities(client.address(), client.identities()).list();
@@ -121,9 +121,9 @@ class AccessControlTest {
         }
     }
 
-    /** What another server wrote, or this one before its settings changed: it stays, and lets nobody in. */
+    /** Such entries come from another server or from earlier settings. They are kept, and grant nothing. */
     @Test
-    void entriesOfUnknownSchemesNameNobody() {
+    void entriesOfUnknownSchemesMatchNoClient() {
         List<Acl> old = List.of(acl(31, "sasl", "bob"), acl(31, "x509", "CN=bob"), acl(31, "key", "bob"));
         List<Id> bob = List.of(IP, new Id("sasl", "bob"), new Id("x509", "CN=bob"), new Id("key", "bob"));
         assertThat(ACCESS.permits(old, Permission.READ, bob)).isFalse();
@@ -132,7 +132,7 @@ class AccessControlTest {
         assertThat(ACCESS.fixUp(old, bob, Long.MAX_VALUE)).isNull();
     }
 
-    /** Compat: whose scheme access lists do not know is told the scheme only. */
+    /** Compat: an identity of an unknown scheme is shown without its id. */
     @Test
     void whoAmIShowsUsersWithoutHashes() {
         assertThat(ACCESS.shown(List.of(IP, PAT, SUPER, new Id("sasl", "bob"))))

@@ -29,7 +29,7 @@ class ClientAuthenticatorTest {
         server = new Server(Server.CONFIG.withRules(rules, ZnodeConfig.DEFAULT));
         server.clientService.serve(server.now(), server);
         TestClient client = server.connected();
-        client.heard();
+        client.received();
         return client;
     }
 
@@ -44,65 +44,65 @@ class ClientAuthenticatorTest {
     }
 
     @Test
-    void hostJudgesSasl_andWhatComesBehindWaits() {
+    void hostVerifiesSasl_andLaterRequestsWait() {
         TestClient client = client(RULES);
         client.send(new Request.Sasl(Bytes.EMPTY));
         assertThat(asked()).isEqualTo(new Effect.JudgeProof(client.link, "sasl", Bytes.EMPTY));
         client.send(new Request.WhoAmI());
         client.create("/a");
         server.settle();
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         judge(client, true, "challenge");
-        assertThat(client.heard()).first().isEqualTo("#1 0");
+        assertThat(client.received()).first().isEqualTo("#1 0");
         client.send(new Request.Sasl(Bytes.utf8("response")));
         judge(client, true, null, BOB);
         server.settle();
-        assertThat(client.heard()).containsExactly("#4 0", "#3 0 /a");
+        assertThat(client.received()).containsExactly("#4 0", "#3 0 /a");
     }
 
     @Test
-    void whatWasSentBehindAProof_hasItsIdentities() {
+    void requestsAfterAuthentication_haveTheNewIdentities() {
         TestClient client = client(RULES);
         client.send(new Request.Sasl(Bytes.EMPTY));
         client.send(TestClient.create(1, "/mine", 0, List.of(new io.matriarch.wire.Acl(31, new Id("auth", "")))));
         judge(client, true, null, new Id("digest", "u:h"));
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0", "#2 0 /mine");
+        assertThat(client.received()).containsExactly("#1 0", "#2 0 /mine");
     }
 
     @Test
-    void refusedSaslEndsTheConnection_unlessItIsKept() {
+    void failedSaslClosesTheConnection_unlessFailureIsAllowed() {
         TestClient client = client(RULES);
         client.send(new Request.Sasl(Bytes.EMPTY));
         judge(client, false, null);
-        assertThat(client.heard()).containsExactly("#1 " + ErrorCode.AUTH_FAILED, "closed");
+        assertThat(client.received()).containsExactly("#1 " + ErrorCode.AUTH_FAILED, "closed");
 
         TestClient kept = client(RULES.withFailedSaslAllowed(true));
         kept.send(new Request.Sasl(Bytes.EMPTY));
         judge(kept, false, null);
-        assertThat(kept.heard()).containsExactly("#1 0");
+        assertThat(kept.received()).containsExactly("#1 0");
 
         TestClient owing = client(RULES.withFailedSaslAllowed(true).withRequired(Set.of("sasl")));
         owing.send(new Request.Sasl(Bytes.EMPTY));
         judge(owing, false, null);
-        assertThat(owing.heard()).containsExactly("#1 " + ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, "closed");
+        assertThat(owing.received()).containsExactly("#1 " + ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, "closed");
     }
 
-    /** kazoo takes an answer without a token for an invitation to go on. */
+    /** kazoo repeats its request after a response without a token. */
     @Test
-    void whoAsksForSaslForEver_isHungUpOn() {
+    void endlessSaslRequests_closeTheConnection() {
         TestClient client = client(AuthenticationRules.DEFAULT);
         for (int i = 0; i < 100; i++) {
             client.send(new Request.Sasl(Bytes.EMPTY));
         }
-        assertThat(client.heard()).hasSize(100).doesNotContain("closed");
+        assertThat(client.received()).hasSize(100).doesNotContain("closed");
         client.send(new Request.Sasl(Bytes.EMPTY));
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     /** Its answer is for nobody. */
     @Test
-    void proofOfAClientThatHasGone_changesNothing() {
+    void verificationForAClosedConnection_changesNothing() {
         TestClient client = client(RULES);
         client.send(new Request.Sasl(Bytes.EMPTY));
         server.clientService.linkDown(server.now(), client.link);
@@ -112,45 +112,45 @@ class ClientAuthenticatorTest {
     }
 
     @Test
-    void whoMustAuthenticate_mayDoNothingElseFirst() {
+    void requiredAuthentication_mustPrecedeOtherRequests() {
         AuthenticationRules rules = RULES.withRequired(Set.of("digest", "token"));
         for (Request request : List.of(new Request.Ping(), new Request.CloseSession(), new Request.WhoAmI())) {
             TestClient client = client(rules);
             client.send(request);
-            assertThat(client.heard())
+            assertThat(client.received())
                     .as("%s", request)
                     .containsExactly("#1 " + ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, "closed");
         }
         TestClient digest = client(rules);
         digest.auth("digest", "u:p");
         digest.send(new Request.WhoAmI());
-        assertThat(digest.heard()).containsExactly("#-4 0", "#1 0");
+        assertThat(digest.received()).containsExactly("#-4 0", "#1 0");
 
         TestClient token = client(rules);
         token.auth("token", "t");
         assertThat(asked()).isEqualTo(new Effect.JudgeProof(token.link, "token", Bytes.utf8("t")));
         judge(token, true, null, new Id("token", "bob"));
         token.send(new Request.WhoAmI());
-        assertThat(token.heard()).containsExactly("#-4 0", "#1 0");
+        assertThat(token.received()).containsExactly("#-4 0", "#1 0");
     }
 
     @Test
-    void clientOfAnotherEnsemble_isSentAwayWithoutARefusal() {
+    void clientOfAnotherEnsemble_isClosedWithoutAReply() {
         TestClient client = client(RULES.withEnsembles(Set.of("east")));
         client.auth("ensemble", "east");
         client.auth("ensemble", "");
         client.auth("ensemble", "west");
-        assertThat(client.heard()).containsExactly("#-4 0", "#-4 0", "closed");
+        assertThat(client.received()).containsExactly("#-4 0", "#-4 0", "closed");
 
         TestClient unknown = client(RULES);
         unknown.auth("ensemble", "east");
-        assertThat(unknown.heard()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
+        assertThat(unknown.received()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
     }
 
     @Test
-    void digestMayBeSwitchedOff_orBeAnother() {
+    void digestAuthenticationCanBeDisabled() {
         TestClient client = client(RULES.withDigest(null));
         client.auth("digest", "u:p");
-        assertThat(client.heard()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
+        assertThat(client.received()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
     }
 }

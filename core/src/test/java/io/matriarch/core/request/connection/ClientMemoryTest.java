@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What clients make a server keep is bounded in total. The clients here never read their responses. */
+/** The total limits on the memory for clients. The clients here never read their responses. */
 class ClientMemoryTest {
     private static final int KB = 1024;
     private static final MemoryBudget BUDGET = MemoryBudget.of(4096 * KB, 0);
@@ -44,7 +44,7 @@ class ClientMemoryTest {
             greedy.send(new Request.Exists("/" + LONG_NAME + i, true));
         }
 
-        assertThat(greedy.heard()).endsWith("closed");
+        assertThat(greedy.received()).endsWith("closed");
         assertThat(server.clientService.metrics().watchCount()).isOne();
         server.settle();
         assertThat(server.tree.hasSession(greedy.sessionId)).isFalse();
@@ -58,7 +58,7 @@ class ClientMemoryTest {
             modest.send(new Request.RemoveWatches("/" + LONG_NAME + i, 3));
         }
 
-        assertThat(modest.heard()).doesNotContain("closed");
+        assertThat(modest.received()).doesNotContain("closed");
     }
 
     @Test
@@ -89,13 +89,13 @@ class ClientMemoryTest {
         for (int i = 0; i < 100; i++) {
             modest.auth("digest", LONG_NAME + ":same");
         }
-        assertThat(modest.heard()).doesNotContain("closed");
+        assertThat(modest.received()).doesNotContain("closed");
 
         for (int i = 0; i < 100; i++) {
             modest.auth("digest", LONG_NAME + i + ":password");
         }
 
-        assertThat(modest.heard()).endsWith("closed");
+        assertThat(modest.received()).endsWith("closed");
     }
 
     @Test
@@ -106,7 +106,7 @@ class ClientMemoryTest {
 
         assertThat(server.clientService.metrics().stats().connections() * 100L * KB)
                 .isLessThan(BUDGET.heapBytes() / 2);
-        assertThat(modest.heard()).doesNotContain("closed");
+        assertThat(modest.received()).doesNotContain("closed");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ClientMemoryTest {
 
         assertThat(clients)
                 .allSatisfy(client ->
-                        assertThat(client.heard()).singleElement().asString().startsWith("#1 0 "));
+                        assertThat(client.received()).singleElement().asString().startsWith("#1 0 "));
     }
 
     @Test
@@ -155,14 +155,14 @@ class ClientMemoryTest {
             modest.send(new Request.GetAcl("/a"));
         }
 
-        assertThat(modest.heard()).hasSizeLessThan(5);
+        assertThat(modest.received()).hasSizeLessThan(5);
     }
 
     @Test
     void theOperationsOfAMultiCountAgainstTheRequestBacklog() {
         modest.send(new Request.Multi(Collections.nCopies(10_000, new Request.Check("/", -1))));
 
-        assertThat(modest.heard()).containsExactly("paused");
+        assertThat(modest.received()).containsExactly("paused");
     }
 
     private void createChildren(int count) {

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who comes first when many clients come at once. */
+/** The priority of resumed sessions during a burst of reconnects. */
 class DeferredSessionsTest {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Server server = Server.serving();
 
     /** Clients with sessions that have lost their connections. */
-    private List<Long> crowd(int size) {
+    private List<Long> disconnectedSessions(int size) {
         List<Long> sessions = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             TestClient client = server.connected();
@@ -40,8 +40,8 @@ class DeferredSessionsTest {
     }
 
     @Test
-    void sessionsThatGoOn_comeBeforeNewOnes() {
-        for (long session : crowd(DeferredSessions.BURST_SIZE)) {
+    void resumedSessions_precedeNewOnes() {
+        for (long session : disconnectedSessions(DeferredSessions.BURST_SIZE)) {
             server.client().resume(session);
         }
         TestClient newcomer = newcomer();
@@ -53,12 +53,12 @@ class DeferredSessionsTest {
         assertThat(newcomer.connected().timeoutMillis()).isEqualTo(TIMEOUT_MILLIS);
         newcomer.create("/a");
         server.settle();
-        assertThat(newcomer.heard()).containsExactly("#1 0 /a");
+        assertThat(newcomer.received()).containsExactly("#1 0 /a");
     }
 
     @Test
-    void aFewThatReturn_keepNobodyWaiting() {
-        for (long session : crowd(DeferredSessions.BURST_SIZE - 1)) {
+    void aFewReconnects_delayNoNewSession() {
+        for (long session : disconnectedSessions(DeferredSessions.BURST_SIZE - 1)) {
             server.client().resume(session);
         }
         assertThat(newcomer().connected().sessionId()).isNotZero();
@@ -67,7 +67,7 @@ class DeferredSessionsTest {
     @ParameterizedTest
     @CsvSource({"4000, 400", "40000, 500"})
     void newcomers_waitForATenthOfTheirTimeoutOrHalfASecond(int timeoutMillis, int waitMillis) {
-        List<Long> sessions = crowd(DeferredSessions.BURST_SIZE + waitMillis);
+        List<Long> sessions = disconnectedSessions(DeferredSessions.BURST_SIZE + waitMillis);
         sessions.subList(0, DeferredSessions.BURST_SIZE)
                 .forEach(session -> server.client().resume(session));
         TestClient newcomer = newcomer(timeoutMillis);
@@ -83,12 +83,12 @@ class DeferredSessionsTest {
     }
 
     @Test
-    void aServerThatStopsToServe_closesThemToo() {
-        for (long session : crowd(DeferredSessions.BURST_SIZE)) {
+    void suspending_closesDeferredConnections() {
+        for (long session : disconnectedSessions(DeferredSessions.BURST_SIZE)) {
             server.client().resume(session);
         }
         TestClient newcomer = newcomer();
         server.clientService.suspend(server.now(), "test");
-        assertThat(newcomer.heard()).containsExactly("closed");
+        assertThat(newcomer.received()).containsExactly("closed");
     }
 }

@@ -56,7 +56,7 @@ class LocalSessionTest {
     }
 
     @Test
-    void itReadsAndWritesAsAnyOther() {
+    void aLocalSessionReadsAndWrites() {
         TestClient client = server.connected();
         assertThat(client.err(TestClient.create(OpCode.CREATE, "/a", 0))).isZero();
         assertThat(client.err(TestClient.set("/a", 0))).isZero();
@@ -66,24 +66,24 @@ class LocalSessionTest {
     }
 
     @Test
-    void itsClosingIsAnsweredInTurnAndNotProposed() {
+    void closeSessionIsAnsweredInOrderAndNotProposed() {
         TestClient client = server.connected();
         client.create("/a");
         client.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
         client.create("/never");
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         assertThat(server.outcomesToCome()).isEqualTo(1);
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 /a", "#2 0", "closed");
+        assertThat(client.received()).containsExactly("#1 0 /a", "#2 0", "closed");
         assertThat(server.clientService.metrics().localSessionCount()).isZero();
         assertThat(server.tree.find("/never")).isNull();
     }
 
     @Test
-    void itExpiresByTheClockOfItsServer() {
+    void aLocalSessionExpiresByTheClockOfItsServer() {
         TestClient client = server.connected();
         client.send(new Request.Exists("/", true));
-        client.heard();
+        client.received();
         server.clientService.linkDown(server.now(), client.link);
         server.pass(9_999);
         assertThat(server.clientService.isLocal(client.sessionId)).isTrue();
@@ -96,18 +96,18 @@ class LocalSessionTest {
     }
 
     @Test
-    void everyRequestKeepsIt() {
+    void everyRequestExtendsTheSession() {
         TestClient client = server.connected();
         for (int i = 0; i < 5; i++) {
             server.pass(9_000);
             client.send(-2, OpCode.PING, Bytes.EMPTY);
         }
         assertThat(server.clientService.isLocal(client.sessionId)).isTrue();
-        assertThat(client.heard()).hasSize(5).allMatch("#-2 0"::equals);
+        assertThat(client.received()).hasSize(5).allMatch("#-2 0"::equals);
     }
 
     @Test
-    void aPingThatIsHeldBehindASyncKeepsItToo() {
+    void aPingHeldAfterASyncExtendsTheSession() {
         TestClient client = server.connected();
         client.send(new Request.Sync("/"));
         client.create("/held");
@@ -117,36 +117,36 @@ class LocalSessionTest {
         }
         assertThat(server.clientService.isLocal(client.sessionId)).isTrue();
         server.settle();
-        assertThat(client.heard()).hasSize(7).startsWith("#1 0", "#2 0 /held", "#-2 0");
+        assertThat(client.received()).hasSize(7).startsWith("#1 0", "#2 0 /held", "#-2 0");
     }
 
     @Test
-    void thereAreNoMoreThanTheBoundAllows() {
+    void theNumberOfLocalSessionsIsLimited() {
         Server small = new Server(Server.CONFIG.withSessions(LOCAL, 1));
         small.clientService.serve(small.now(), small);
         small.connected();
         TestClient second = small.client();
         second.connect(5_000);
-        assertThat(second.heard()).containsExactly("closed");
+        assertThat(second.received()).containsExactly("closed");
     }
 
     // --- resumed -------------------------------------------------------------------------------------------------
 
     @Test
-    void itsServerResumesItWithoutTheLeader() {
+    void aLocalSessionResumesWithoutTheLeader() {
         TestClient client = server.connected();
         TestClient again = server.client();
         again.resume(client.sessionId);
         assertThat(server.outcomesToCome()).isZero();
         assertThat(again.connected().sessionId()).isEqualTo(client.sessionId);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         again.create("/b");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /b");
+        assertThat(again.received()).containsExactly("#1 0 /b");
     }
 
     @Test
-    void aWrongPasswordIsToldAndDisturbsNothing() {
+    void aWrongPasswordIsRejectedWithoutSideEffects() {
         TestClient client = server.connected();
         TestClient thief = server.client();
         thief.frame(new ConnectRequest(0, 0, 5000, client.sessionId, Bytes.wrap(new byte[16]), true, false).encode());
@@ -155,7 +155,7 @@ class LocalSessionTest {
     }
 
     @Test
-    void itOutlivesTheLossOfTheLeaderOnItsLinkOrWithoutOne() {
+    void aLocalSessionSurvivesLeaderLossWithOrWithoutAConnection() {
         TestClient idle = server.connected();
         TestClient writing = server.connected();
         writing.create("/w");
@@ -163,7 +163,7 @@ class LocalSessionTest {
         server.loseOutcomes();
         server.pass(2_000);
         server.clientService.serve(server.now(), server);
-        assertThat(writing.heard()).containsExactly("closed");
+        assertThat(writing.received()).containsExactly("closed");
         assertThat(idle.err(new Request.Exists("/", false))).isZero();
         TestClient again = server.client();
         again.resume(writing.sessionId);
@@ -173,7 +173,7 @@ class LocalSessionTest {
 
     /** kazoo's clients count their requests from one on each connection; the leader is asked, though it knows no such session. */
     @Test
-    void resumedOnAnotherLinkItGetsNoOutcomeOfTheOneBefore() {
+    void aNewConnectionGetsNoOutcomeOfThePreviousOne() {
         for (boolean isLost : new boolean[] {false, true}) {
             server.revalidatesBehindWrites = true;
             TestClient client = server.connected();
@@ -186,19 +186,19 @@ class LocalSessionTest {
             again.create("/second" + isLost);
             server.settle();
             again.connected();
-            assertThat(again.heard()).containsExactly("#1 0 /second" + isLost);
+            assertThat(again.received()).containsExactly("#1 0 /second" + isLost);
         }
     }
 
-    /** What is passed on again would find no session; its client did not want to go on. */
+    /** A resent write would find no session, because its client has closed it. */
     @Test
-    void closedBehindAWriteItIsNotPassedOnAgain() {
+    void aWriteBeforeCloseSessionIsNotResent() {
         TestClient client = server.connected();
         client.create("/a");
         client.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
         server.clientService.handOver(server.now(), "the leader hands over");
         server.loseOutcomes();
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         server.clientService.serve(server.now(), server);
         assertThat(server.outcomesToCome()).isZero();
     }
@@ -206,7 +206,7 @@ class LocalSessionTest {
     // --- made global ---------------------------------------------------------------------------------------------
 
     @Test
-    void n11AnEphemeralZnodeMakesItGlobalBehindWhatWasSentBefore() {
+    void n11AnEphemeralZnodeUpgradesTheSessionAfterEarlierRequests() {
         TestClient client = server.connected();
         client.create("/first");
         client.send(ephemeral("/e"));
@@ -217,14 +217,14 @@ class LocalSessionTest {
                 .isEqualTo(4);
         assertThat(server.clientService.isLocal(client.sessionId)).isFalse();
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 /first", "#2 0 /e", "#3 0 /behind", "#4 0");
+        assertThat(client.received()).containsExactly("#1 0 /first", "#2 0 /e", "#3 0 /behind", "#4 0");
         assertThat(server.tree.sessions()).containsEntry(client.sessionId, 10_000);
         assertThat(client.stat("/e").ephemeralOwner()).isEqualTo(client.sessionId);
         assertThat(server.clientService.touches()).extracting("sessionId").containsExactly(client.sessionId);
     }
 
     @Test
-    void create2AndMultiMakeItGlobalTooAndOnlyOnce() {
+    void create2AndMultiUpgradeTheSessionOnce() {
         for (Request request :
                 List.of(TestClient.create(OpCode.CREATE2, "/s-", 3), new Request.Multi(List.of(ephemeral("/m"))))) {
             TestClient client = server.connected();
@@ -242,19 +242,19 @@ class LocalSessionTest {
     }
 
     @Test
-    void madeGlobalItIsClosedByATransaction() {
+    void anUpgradedSessionIsClosedByATransaction() {
         TestClient client = server.connected();
         client.send(ephemeral("/e"));
         client.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
         assertThat(server.outcomesToCome()).isEqualTo(3);
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 /e", "#2 0", "closed");
+        assertThat(client.received()).containsExactly("#1 0 /e", "#2 0", "closed");
         assertThat(server.tree.find("/e")).isNull();
         assertThat(server.tree.sessions()).isEmpty();
     }
 
     @Test
-    void withTheLeaderLostInBetweenTheNextOneKnowsWhetherItBecameGlobal() {
+    void theNextLeaderDecidesAnInterruptedUpgrade() {
         for (int outcomes = 0; outcomes <= 1; outcomes++) {
             TestClient client = server.connected();
             client.send(ephemeral("/e" + outcomes));
@@ -263,7 +263,7 @@ class LocalSessionTest {
             }
             server.clientService.suspend(server.now(), "lost");
             server.loseOutcomes();
-            assertThat(client.heard()).containsExactly("closed");
+            assertThat(client.received()).containsExactly("closed");
             server.clientService.serve(server.now(), server);
             TestClient again = server.client();
             again.resume(client.sessionId);
@@ -278,21 +278,21 @@ class LocalSessionTest {
         TestClient client = strict.connected();
         assertThat(client.err(ephemeral("/e"))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         assertThat(client.err(TestClient.create(OpCode.CREATE, "/a", 0))).isZero();
-        client.heard();
+        client.received();
         client.send(new Request.Multi(List.of(TestClient.create(OpCode.CREATE, "/b", 0), ephemeral("/e"))));
         client.send(new Request.Multi(List.of(TestClient.create(OpCode.CREATE, "/a", 0), ephemeral("/e"))));
         strict.settle();
-        assertThat(client.heard()).containsExactly("#3 0 [-1:0, -1:-120]", "#4 0 [-1:-110, -1:-2]");
+        assertThat(client.received()).containsExactly("#3 0 [-1:0, -1:-120]", "#4 0 [-1:-110, -1:-2]");
         assertThat(strict.tree.sessions()).isEmpty();
         assertThat(strict.tree.find("/b")).isNull();
     }
 
     @Test
-    void aRefusedUpgradeEndsTheLink() {
+    void aRefusedUpgradeClosesTheConnection() {
         TestClient client = server.connected();
         server.moved.add(client.sessionId); // every transaction of it is refused
         client.send(ephemeral("/e"));
         server.settle();
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 }

@@ -22,7 +22,7 @@ class RefusalLogTest {
         TestClient client = server.client();
         client.frame(handshake);
         server.settle();
-        assertThat(client.heard()).endsWith("closed");
+        assertThat(client.received()).endsWith("closed");
     }
 
     private static Bytes handshake(long zxid, long session) {

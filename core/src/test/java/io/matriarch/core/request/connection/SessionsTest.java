@@ -57,12 +57,12 @@ class SessionsTest {
     }
 
     @Test
-    void n10AClientThatHasSeenMoreIsClosedWithoutAWord() {
+    void n10AClientThatIsAheadIsClosedWithoutAReply() {
         server.connected();
         long ahead = server.tree.lastApplied().value() + 1;
         TestClient client = server.client();
         client.frame(connectFrame(ahead, 5000, 0, null, true));
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         client = server.client();
         client.frame(connectFrame(ahead - 1, 5000, 0, null, true));
         server.settle();
@@ -73,11 +73,11 @@ class SessionsTest {
     void aBrokenConnectRequestCloses() {
         TestClient client = server.client();
         client.frame(Bytes.EMPTY);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     @Test
-    void whatIsPipelinedBehindTheHandshakeIsTakenInOrderOnceTheSessionIsThere() {
+    void requestsPipelinedAfterTheHandshakeRunInOrder() {
         TestClient client = server.client();
         client.connect(5000);
         client.auth("digest", "a:b");
@@ -85,7 +85,7 @@ class SessionsTest {
         assertThat(server.outcomesToCome()).isEqualTo(1);
         server.settle();
         client.connected();
-        assertThat(client.heard()).containsExactly("#-4 0", "#1 0 /a");
+        assertThat(client.received()).containsExactly("#-4 0", "#1 0 /a");
     }
 
     // --- resuming ------------------------------------------------------------------------------------------------
@@ -103,12 +103,12 @@ class SessionsTest {
     }
 
     @Test
-    void n3AWrongPasswordIsToldAndDoesNotDisturbTheLiveConnection() {
+    void n3AWrongPasswordIsRejectedAndKeepsTheLiveConnection() {
         TestClient client = server.connected();
         TestClient thief = server.client();
         thief.frame(connectFrame(0, 5000, client.sessionId, Bytes.wrap(new byte[16]), false));
         assertThat(thief.connected()).isEqualTo(ConnectResponse.expired(false));
-        assertThat(thief.heard()).containsExactly("closed");
+        assertThat(thief.received()).containsExactly("closed");
         assertThat(client.err(new Request.Exists("/", false))).isZero();
     }
 
@@ -116,12 +116,12 @@ class SessionsTest {
     void n3AnEndedSessionCannotBeResumed() {
         TestClient client = server.connected();
         server.expire(client.sessionId);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         TestClient again = server.client();
         again.resume(client.sessionId);
         server.settle();
         assertThat(again.connected()).isEqualTo(ConnectResponse.expired(true));
-        assertThat(again.heard()).containsExactly("closed");
+        assertThat(again.received()).containsExactly("closed");
     }
 
     @Test
@@ -129,7 +129,7 @@ class SessionsTest {
         TestClient client = server.connected();
         TestClient again = server.client();
         again.resume(client.sessionId);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         server.settle();
         assertThat(again.connected().sessionId()).isEqualTo(client.sessionId);
     }
@@ -143,14 +143,14 @@ class SessionsTest {
         third.resume(client.sessionId);
         server.settle();
         assertThat(third.connected().sessionId()).isEqualTo(client.sessionId);
-        assertThat(second.heard()).contains("closed");
+        assertThat(second.received()).contains("closed");
         third.create("/a");
         server.settle();
-        assertThat(third.heard()).containsExactly("#1 0 /a");
+        assertThat(third.received()).containsExactly("#1 0 /a");
     }
 
     @Test
-    void aWriteOfTheOldLinkIsNotTakenForOneOfTheNewLinkWithTheSameXid() {
+    void writesOfTwoConnectionsWithTheSameXidAreNotConfused() {
         TestClient client = server.connected();
         client.create("/old");
         TestClient again = server.client();
@@ -160,7 +160,7 @@ class SessionsTest {
         again.connected();
         again.create("/new");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /new");
+        assertThat(again.received()).containsExactly("#1 0 /new");
         client = server.connected();
         client.create("/first");
         again = server.client();
@@ -169,9 +169,9 @@ class SessionsTest {
         again.connected();
         again.create("/second");
         server.settleOne();
-        assertThat(again.heard()).isEmpty();
+        assertThat(again.received()).isEmpty();
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /second");
+        assertThat(again.received()).containsExactly("#1 0 /second");
     }
 
     /** kazoo's clients count their requests from one on each connection. */
@@ -190,7 +190,7 @@ class SessionsTest {
         again.connected();
         again.create("/kept");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /kept");
+        assertThat(again.received()).containsExactly("#1 0 /kept");
     }
 
     /** Proposed by the leader before, committed by the next: its outcome comes while this server does not serve. */
@@ -205,7 +205,7 @@ class SessionsTest {
         again.create("/second");
         server.clientService.suspend(server.now(), "the leader is lost");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /second");
+        assertThat(again.received()).containsExactly("#1 0 /second");
     }
 
     @Test
@@ -221,11 +221,11 @@ class SessionsTest {
         again.create("/first");
         again.create("/second");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /first", "#2 0 /second");
+        assertThat(again.received()).containsExactly("#1 0 /first", "#2 0 /second");
     }
 
     @Test
-    void whoRevalidatesBehindWritesLeavesNoneInDoubt() {
+    void revalidationAfterWritesLeavesNoWriteInDoubt() {
         server.revalidatesBehindWrites = true;
         TestClient client = server.connected();
         client.create("/lost");
@@ -236,7 +236,7 @@ class SessionsTest {
         again.connected();
         again.create("/kept");
         server.settle();
-        assertThat(again.heard()).containsExactly("#1 0 /kept");
+        assertThat(again.received()).containsExactly("#1 0 /kept");
     }
 
     @Test
@@ -249,7 +249,7 @@ class SessionsTest {
             assertThat(client.err(new Request.Exists("/", false))).isZero();
             client.send(write);
             server.settle();
-            assertThat(client.heard()).containsExactly("closed");
+            assertThat(client.received()).containsExactly("closed");
             assertThat(server.tree.find("/x")).isNull();
         }
         assertThat(server.clientService.metrics().stats().outstanding()).isZero();
@@ -258,17 +258,17 @@ class SessionsTest {
     // --- ends ----------------------------------------------------------------------------------------------------
 
     @Test
-    void n4ExpiryTakesTheEphemeralsAndTellsWatchersOfNodeAndParent() {
+    void n4ExpiryDeletesEphemeralsAndNotifiesWatchersOfNodeAndParent() {
         TestClient owner = server.connected();
         owner.err(TestClient.create(OpCode.CREATE, "/e", 1));
         TestClient watcher = server.connected();
         watcher.send(new Request.Exists("/e", true));
         watcher.send(new Request.GetChildren("/", true, false));
-        watcher.heard();
+        watcher.received();
         owner.create("/unanswered");
         server.expire(owner.sessionId);
-        assertThat(watcher.heard()).containsExactly("Deleted /e", "ChildrenChanged /");
-        assertThat(owner.heard()).endsWith("closed");
+        assertThat(watcher.received()).containsExactly("Deleted /e", "ChildrenChanged /");
+        assertThat(owner.received()).endsWith("closed");
         assertThat(server.clientService.touches())
                 .extracting(SessionTouch::sessionId)
                 .doesNotContain(owner.sessionId);
@@ -280,25 +280,25 @@ class SessionsTest {
         client.create("/a");
         client.send(888, Bytes.EMPTY);
         server.expire(client.sessionId);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         server.settle();
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
-    void touchesNameWhoWasHeardSinceTheLastTime() {
+    void touchesListTheSessionsActiveSinceTheLastCall() {
         TestClient one = server.connected();
         TestClient two = server.connected();
         assertThat(server.clientService.touches()).hasSize(2);
         assertThat(server.clientService.touches()).isEmpty();
         two.send(-2, OpCode.PING, Bytes.EMPTY);
         assertThat(server.clientService.touches()).containsExactly(new SessionTouch(two.sessionId, 10_000));
-        assertThat(one.heard()).isEmpty();
+        assertThat(one.received()).isEmpty();
     }
 
     @Test
-    void touchesNameWhoseRequestsWaitBehindASyncToo() {
+    void touchesIncludeSessionsThatWaitForASync() {
         TestClient client = server.connected();
         client.send(new Request.Sync("/"));
         client.create("/held");
@@ -313,18 +313,18 @@ class SessionsTest {
         server.pass(9_000);
         client.send(-2, OpCode.PING, Bytes.EMPTY);
         server.pass(9_000);
-        assertThat(client.heard()).containsExactly("#-2 0");
+        assertThat(client.received()).containsExactly("#-2 0");
         server.pass(1_001);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     @Test
     void aLinkWithoutConnectRequestIsClosedAfterTenSeconds() {
         TestClient client = server.client();
         server.pass(10_000);
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.pass(1_000);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         assertThat(server.clientService.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
@@ -339,8 +339,8 @@ class SessionsTest {
         TestClient late = waiting.client();
         late.connect(5000);
         waiting.pass(600);
-        assertThat(patient.heard()).containsExactly("closed");
-        assertThat(late.heard()).isEmpty();
+        assertThat(patient.received()).containsExactly("closed");
+        assertThat(late.received()).isEmpty();
         waiting.clientService.serve(waiting.now(), waiting);
         waiting.settle();
         assertThat(late.connected().sessionId()).isNotZero();
@@ -362,20 +362,20 @@ class SessionsTest {
         server.clientService.suspend(server.now(), "the leader is lost");
         server.loseOutcomes();
         for (TestClient client : List.of(creating, resuming)) {
-            assertThat(client.heard()).containsExactly("closed");
+            assertThat(client.received()).containsExactly("closed");
         }
-        assertThat(writing.heard()).isEmpty();
-        assertThat(idle.heard()).isEmpty();
-        assertThat(fresh.heard()).isEmpty();
+        assertThat(writing.received()).isEmpty();
+        assertThat(idle.received()).isEmpty();
+        assertThat(fresh.received()).isEmpty();
         idle.send(new Request.Exists("/", false));
         idle.create("/i");
         fresh.connect(5000);
-        assertThat(idle.heard()).isEmpty();
+        assertThat(idle.received()).isEmpty();
         server.clientService.serve(server.now(), server);
         server.settle();
-        assertThat(idle.heard()).containsExactly("#1 0", "#2 0 /i");
-        assertThat(writing.heard()).containsExactly("closed");
-        assertThat(syncing.heard()).containsExactly("#1 0");
+        assertThat(idle.received()).containsExactly("#1 0", "#2 0 /i");
+        assertThat(writing.received()).containsExactly("closed");
+        assertThat(syncing.received()).containsExactly("#1 0");
         fresh.connected();
         assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
@@ -388,9 +388,9 @@ class SessionsTest {
         client.send(new Request.Exists("/a", false));
         TxnHeader header = new TxnHeader(77, 1, new Zxid(0x200000001L), 1, OpCode.CREATE);
         server.apply(new Txn(header, new CreateTxn("/a", null, Acl.OPEN, false, 1), null));
-        assertThat(client.heard()).containsExactly("Created /a");
+        assertThat(client.received()).containsExactly("Created /a");
         server.clientService.serve(server.now(), server);
-        assertThat(client.heard()).containsExactly("#2 0");
+        assertThat(client.received()).containsExactly("#2 0");
     }
 
     @Test
@@ -398,9 +398,9 @@ class SessionsTest {
         TestClient client = server.connected();
         server.clientService.suspend(server.now(), "lost");
         server.pass(3_000);
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.pass(1_000);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     @Test
@@ -410,12 +410,12 @@ class SessionsTest {
         TestClient unknown = server.connected();
         server.clientService.suspend(server.now(), "lost");
         server.expire(ended.sessionId);
-        assertThat(ended.heard()).containsExactly("closed");
+        assertThat(ended.received()).containsExactly("closed");
         wrote.create("/late");
         Bytes body = TestClient.create(OpCode.CREATE, "/elsewhere", 0).encode();
         server.commit(new WriteRequest(wrote.sessionId, 9, OpCode.CREATE, body, List.of()));
-        assertThat(wrote.heard()).containsExactly("closed");
-        assertThat(unknown.heard()).isEmpty();
+        assertThat(wrote.received()).containsExactly("closed");
+        assertThat(unknown.received()).isEmpty();
         server.clientService.serve(server.now(), server);
         server.settle();
         assertThat(server.tree.find("/late")).isNull();
@@ -433,10 +433,10 @@ class SessionsTest {
         link.resume(client.sessionId);
         lagging.clientService.revalidated(lagging.now(), client.sessionId, true);
         link.connected();
-        assertThat(link.heard()).isEmpty();
+        assertThat(link.received()).isEmpty();
         lagging.clientService.suspend(lagging.now(), "lost");
         lagging.clientService.serve(lagging.now(), lagging);
-        assertThat(link.heard()).containsExactly("closed");
+        assertThat(link.received()).containsExactly("closed");
         assertThat(other.hasSession(client.sessionId)).isFalse();
     }
 
@@ -450,9 +450,9 @@ class SessionsTest {
         for (int i = 0; i < 4; i++) {
             client.send(new Request.Exists("/", false));
         }
-        assertThat(client.heard()).containsExactly("paused");
+        assertThat(client.received()).containsExactly("paused");
         small.clientService.serve(small.now(), small);
-        assertThat(client.heard()).containsExactly("#1 0", "#2 0", "#3 0", "#4 0", "resumed");
+        assertThat(client.received()).containsExactly("#1 0", "#2 0", "#3 0", "#4 0", "resumed");
     }
 
     @Test
@@ -463,8 +463,8 @@ class SessionsTest {
         TestClient waiting = server.client();
         waiting.connect(5000);
         server.database.replace(server.now(), new DataTree());
-        assertThat(client.heard()).endsWith("closed");
+        assertThat(client.received()).endsWith("closed");
         assertThat(server.clientService.metrics().watchCount()).isZero();
-        assertThat(waiting.heard()).isEmpty();
+        assertThat(waiting.received()).isEmpty();
     }
 }

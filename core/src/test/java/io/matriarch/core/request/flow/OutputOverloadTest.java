@@ -251,7 +251,7 @@ class OutputOverloadTest {
 
         TestClient again = server.connected();
         again.send(setWatches(lastZxid, "/b"));
-        assertThat(again.heard()).startsWith("DataChanged /b");
+        assertThat(again.received()).startsWith("DataChanged /b");
     }
 
     @Test

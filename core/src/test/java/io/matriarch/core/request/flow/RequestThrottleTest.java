@@ -15,7 +15,7 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clients that ask for more than can be done (CLIENT-17). */
+/** Request throttling under overload (CLIENT-17). */
 class RequestThrottleTest {
     private static final int TIMEOUT_MILLIS = 10_000;
 
@@ -29,7 +29,7 @@ class RequestThrottleTest {
         return new ThrottleRules(inFlight, waitMillis, closesStale, -1, 0);
     }
 
-    private static ThrottleFigures figures(Server server) {
+    private static ThrottleFigures metrics(Server server) {
         return server.clientService.metrics().stats().throttled();
     }
 
@@ -49,11 +49,11 @@ class RequestThrottleTest {
         server.settleOne();
         server.settleOne();
         server.settleOne();
-        assertThat(modest.heard()).as("before the last of the other").containsExactly("#1 0 /m");
+        assertThat(modest.received()).as("before the last of the other").containsExactly("#1 0 /m");
         server.settle();
-        assertThat(greedy.heard())
+        assertThat(greedy.received())
                 .containsExactly("#1 0 /g0", "#2 0 /g1", "#3 0 /g2", "#4 0 /g3", "#5 0 /g4", "#6 0 /g5");
-        assertThat(figures(server).waits()).isPositive();
+        assertThat(metrics(server).waits()).isPositive();
     }
 
     @Test
@@ -65,13 +65,13 @@ class RequestThrottleTest {
         int read = other.send(new Request.Exists("/", false));
         other.create("/b");
         other.send(Reply.XID_PING, OpCode.PING, Bytes.EMPTY);
-        assertThat(other.heard()).containsExactly("#" + read + " 0", "#-2 0");
+        assertThat(other.received()).containsExactly("#" + read + " 0", "#-2 0");
         server.settle();
-        assertThat(other.heard()).containsExactly("#2 0 /b");
+        assertThat(other.received()).containsExactly("#2 0 /b");
     }
 
     @Test
-    void aLinkThatEnds_makesRoom() {
+    void aClosedConnection_makesRoom() {
         Server server = server(writes(1, 0, false));
         TestClient first = server.connected();
         TestClient second = server.connected();
@@ -80,10 +80,10 @@ class RequestThrottleTest {
         second.create("/b");
         third.create("/c");
         server.clientService.linkDown(server.now(), second.link);
-        assertThat(figures(server).stale()).isEqualTo(1);
+        assertThat(metrics(server).stale()).isEqualTo(1);
         server.clientService.linkDown(server.now(), first.link);
         server.settle();
-        assertThat(third.heard()).containsExactly("#1 0 /c");
+        assertThat(third.received()).containsExactly("#1 0 /c");
     }
 
     /** Simulator seed 98002088. */
@@ -102,7 +102,7 @@ class RequestThrottleTest {
         server.syncsWithinCall = true;
         server.clientService.serve(server.now(), server);
         server.settle();
-        assertThat(writer.heard()).containsExactly("#1 0 /a", "#2 0 /b");
+        assertThat(writer.received()).containsExactly("#1 0 /a", "#2 0 /b");
     }
 
     @Test
@@ -118,8 +118,8 @@ class RequestThrottleTest {
         server.preparation = new TxnPreparation(server.tree, true);
         server.clientService.serve(server.now(), server);
         server.settle();
-        assertThat(first.heard()).containsExactly("#1 0 /a");
-        assertThat(second.heard()).containsExactly("#1 0 /b");
+        assertThat(first.received()).containsExactly("#1 0 /a");
+        assertThat(second.received()).containsExactly("#1 0 /b");
     }
 
     @Test
@@ -132,14 +132,14 @@ class RequestThrottleTest {
         second.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
         server.pass(101);
         server.settle();
-        assertThat(second.heard()).containsExactly("#1 -127", "#2 0", "closed");
+        assertThat(second.received()).containsExactly("#1 -127", "#2 0", "closed");
         assertThat(first.stat("/")).isNotNull();
         assertThat(first.err(new Request.Exists("/b", false))).isEqualTo(-101);
-        assertThat(figures(server).refused()).isEqualTo(1);
+        assertThat(metrics(server).refused()).isEqualTo(1);
     }
 
     @Test
-    void aRequestThatNobodyWantsAnyMore_closesItsLink() {
+    void aStaleRequest_closesItsConnection() {
         Server server = server(writes(1, 0, true));
         TestClient first = server.connected();
         TestClient second = server.connected();
@@ -150,8 +150,8 @@ class RequestThrottleTest {
             second.send(Reply.XID_PING, OpCode.PING, Bytes.EMPTY);
         }
         server.settle();
-        assertThat(second.heard()).endsWith("closed").doesNotContain("#1 0 /b");
-        assertThat(figures(server).stale()).isEqualTo(1);
+        assertThat(second.received()).endsWith("closed").doesNotContain("#1 0 /b");
+        assertThat(metrics(server).stale()).isEqualTo(1);
     }
 
     @Test
@@ -163,26 +163,26 @@ class RequestThrottleTest {
         first.send(large);
         second.create("/small");
         second.send(large);
-        assertThat(second.heard()).containsExactly("closed");
-        assertThat(figures(server).largeRefused()).isEqualTo(1);
+        assertThat(second.received()).containsExactly("closed");
+        assertThat(metrics(server).largeRefused()).isEqualTo(1);
         server.settle();
         TestClient third = server.connected();
         third.send(large);
         server.settle();
-        assertThat(third.heard()).as("the first is answered").containsExactly("#1 -110");
+        assertThat(third.received()).as("the first is answered").containsExactly("#1 -110");
     }
 
     @Test
-    void links_areNotReadFromWhileTooMuchIsUnanswered() {
+    void connections_arePausedWhileTooManyRequestsAreOutstanding() {
         Server server =
                 new Server(Server.CONFIG.withBounds(ClientQueueLimits.DEFAULT.withThrottle(2, ThrottleRules.DEFAULT)));
         server.clientService.serve(server.now(), server);
         TestClient first = server.connected();
         first.create("/a");
         first.create("/b");
-        assertThat(first.heard()).containsExactly("paused");
-        assertThat(figures(server).pauses()).isEqualTo(1);
+        assertThat(first.received()).containsExactly("paused");
+        assertThat(metrics(server).pauses()).isEqualTo(1);
         server.clientService.metrics().reset(false);
-        assertThat(figures(server)).isEqualTo(ThrottleFigures.NONE);
+        assertThat(metrics(server)).isEqualTo(ThrottleFigures.NONE);
     }
 }

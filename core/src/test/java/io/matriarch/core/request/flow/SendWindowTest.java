@@ -28,7 +28,7 @@ class SendWindowTest {
         TestClient client = server.connected();
         client.answer(new Request.Create(
                 OpCode.CREATE, "/big", Bytes.wrap(new byte[100 * KILO]), Acl.OPEN, 0, Request.Create.NO_TTL));
-        client.heard();
+        client.received();
         return client;
     }
 
@@ -40,7 +40,7 @@ class SendWindowTest {
 
     private static int answers(TestClient client) {
         return (int)
-                client.heard().stream().filter(word -> word.startsWith("#")).count();
+                client.received().stream().filter(word -> word.startsWith("#")).count();
     }
 
     private void taken(TestClient client) {
@@ -48,7 +48,7 @@ class SendWindowTest {
     }
 
     @Test
-    void answersBeyondTheBoundWaitUntilTheClientHasRead() {
+    void responsesBeyondTheWindowWaitUntilTheClientHasRead() {
         TestClient client = withData();
         read(client, 5);
         assertThat(answers(client)).isEqualTo(2);
@@ -66,29 +66,29 @@ class SendWindowTest {
         int write = client.create("/a");
         int last = client.send(new Request.Exists("/a", false));
         server.settle();
-        List<String> heard = new ArrayList<>();
+        List<String> received = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            client.heard().forEach(word -> heard.add(word.substring(0, word.indexOf(' '))));
+            client.received().forEach(word -> received.add(word.substring(0, word.indexOf(' '))));
             taken(client);
             server.settle();
         }
-        assertThat(heard)
+        assertThat(received)
                 .containsExactly("#" + (write - 3), "#" + (write - 2), "#" + (write - 1), "#" + write, "#" + last);
     }
 
     @Test
-    void anEventComesBehindWhatWaitsAndBeforeTheNewState() {
+    void anEventFollowsQueuedResponsesAndPrecedesTheNewState() {
         TestClient client = withData();
         client.send(new Request.Exists("/a", true));
         read(client, 3);
         int last = client.send(new Request.Exists("/a", false));
-        client.heard();
+        client.received();
         server.connected().answer(TestClient.create(OpCode.CREATE, "/a", 0));
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         taken(client);
-        assertThat(client.heard()).hasSize(1);
+        assertThat(client.received()).hasSize(1);
         taken(client);
-        assertThat(client.heard()).containsExactly("Created /a", "#" + last + " 0");
+        assertThat(client.received()).containsExactly("Created /a", "#" + last + " 0");
     }
 
     /** The simulator found it: the reply to a write waited, and the event of a later one did not. */
@@ -102,10 +102,10 @@ class SendWindowTest {
         int second = client.create("/second");
         server.settle();
         server.connected().answer(TestClient.create(OpCode.CREATE, "/later", 0));
-        client.heard();
+        client.received();
         taken(client);
         taken(client);
-        assertThat(client.heard()).endsWith("#" + second + " 0 /second", "Created /later");
+        assertThat(client.received()).endsWith("#" + second + " 0 /second", "Created /later");
     }
 
     @Test
@@ -117,15 +117,15 @@ class SendWindowTest {
         client.send(new Request.GetData("/a", false));
         client.send(TestClient.set("/a", 0));
         server.settle();
-        client.heard();
+        client.received();
         taken(client);
         taken(client);
-        assertThat(client.heard()).anyMatch(word -> word.endsWith(" 0 x"));
+        assertThat(client.received()).anyMatch(word -> word.endsWith(" 0 x"));
     }
 
     /** Else a client could have a server keep thousands of answers. */
     @Test
-    void readsBehindAWriteAreReadWhenTheyCanBeSent() {
+    void readsAfterAWriteRunWhenTheyCanBeSent() {
         TestClient client = withData();
         client.create("/first");
         read(client, 10);
@@ -134,7 +134,7 @@ class SendWindowTest {
         server.connected().answer(TestClient.set("/big", 0));
         taken(client);
         taken(client);
-        assertThat(client.heard()).hasSize(8).endsWith("#12 0 new");
+        assertThat(client.received()).hasSize(8).endsWith("#12 0 new");
     }
 
     @Test
@@ -149,7 +149,7 @@ class SendWindowTest {
         taken(client);
         taken(client);
         server.settle();
-        assertThat(client.heard()).endsWith("#" + second + " 0 /second");
+        assertThat(client.received()).endsWith("#" + second + " 0 /second");
     }
 
     @Test
@@ -169,7 +169,7 @@ class SendWindowTest {
     }
 
     @Test
-    void whoReadsSlowlyIsHeardOfAndIsNotSilent() {
+    void aSlowReaderCountsAsActive() {
         TestClient client = withData();
         read(client, 10);
         server.clientService.touches();
@@ -178,11 +178,11 @@ class SendWindowTest {
             taken(client);
             assertThat(server.clientService.touches()).hasSize(1);
         }
-        assertThat(client.heard()).doesNotContain("closed");
+        assertThat(client.received()).doesNotContain("closed");
     }
 
     @Test
-    void aMultiReadThatNobodyCouldTakeIsRefused() {
+    void anOversizedMultiReadIsRefused() {
         TestClient client = withData();
         List<Request> ops = Collections.nCopies(1000, new Request.GetData("/big", false));
         assertThat(client.err(new Request.MultiRead(ops))).isEqualTo(ErrorCode.BAD_ARGUMENTS);

@@ -74,7 +74,7 @@ class KeeperEquivalenceTest {
             }
         }
         keeper.server.settle();
-        assertThat(keeper.heard().stream().filter(line -> line.startsWith("#")))
+        assertThat(keeper.received().stream().filter(line -> line.startsWith("#")))
                 .as(seed)
                 .isEqualTo(expected);
         assertThat(keeper.server.tree.digest()).as(seed).isEqualTo(standard.server.tree.digest());

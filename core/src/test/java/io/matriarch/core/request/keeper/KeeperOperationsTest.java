@@ -61,7 +61,7 @@ class KeeperOperationsTest {
         assertThat(client.err(FLAGS)).isEqualTo(ErrorCode.NO_NODE);
         assertThat(client.err(new Request.Multi(List.of(removeAll("/a"))))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         client.send(removeAll("/a"));
-        assertThat(client.heard()).containsExactly("#3 -6", "closed");
+        assertThat(client.received()).containsExactly("#3 -6", "closed");
     }
 
     @Test
@@ -108,7 +108,7 @@ class KeeperOperationsTest {
         TestClient other = server.connected();
         Stream.of("/a/x", "/b/x", "/d", "/e").forEach(other::create);
         other.answer(TestClient.set("/c", -1));
-        assertThat(client.heard())
+        assertThat(client.received())
                 .containsExactly("ChildrenChanged /a", "ChildrenChanged /b", "Created /d", "DataChanged /c");
     }
 
@@ -261,7 +261,7 @@ class KeeperOperationsTest {
             TestClient refused = server.client();
             refused.frame(new ConnectRequest(version, 0, 10_000, 0, Bytes.wrap(new byte[16]), true, true).encode());
             server.settle();
-            assertThat(refused.heard()).containsExactly("closed");
+            assertThat(refused.received()).containsExactly("closed");
         }
         assertThat(server.tree.sessionCount()).isOne();
         assertThat(server.effects)

@@ -73,10 +73,11 @@ class SlicedReadConflictsTest {
         client.create("/after");
         server.settlesDeferredWork = true;
         server.settle();
-        assertThat(client.heard().stream().map(line -> line.split(" ")[1])).containsExactly("0", "" + error, "0", "0");
+        assertThat(client.received().stream().map(line -> line.split(" ")[1]))
+                .containsExactly("0", "" + error, "0", "0");
         owner.answer(TestClient.create(OpCode.CREATE, "/wide/new", 0));
 
-        assertThat(client.heard()).containsExactly("ChildrenChanged /wide");
+        assertThat(client.received()).containsExactly("ChildrenChanged /wide");
     }
 
     static Stream<Request> keeperLists() {
@@ -103,7 +104,7 @@ class SlicedReadConflictsTest {
         owner.send(new Request.Delete("/wide/2999", -1));
         owner.send(TestClient.create(OpCode.CREATE, "/wide/2999", 0, UNREADABLE));
         server.settle();
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.settlesDeferredWork = true;
         server.settle();
 
@@ -134,13 +135,13 @@ class SlicedReadConflictsTest {
 
         for (int turn = 0; turn < 100; turn++) {
             server.pass(0);
-            busy.stream().filter(client -> !client.heard().isEmpty()).forEach(client -> {
+            busy.stream().filter(client -> !client.received().isEmpty()).forEach(client -> {
                 server.clientService.linkWritable(server.now(), client.link);
                 client.send(small);
             });
         }
 
-        assertThat(owner.heard()).hasSize(1);
+        assertThat(owner.received()).hasSize(1);
     }
 
     @Test
@@ -152,9 +153,9 @@ class SlicedReadConflictsTest {
         server.pass(0);
         server.pass(0);
 
-        assertThat(clients).allSatisfy(client -> assertThat(client.heard()).isEmpty());
+        assertThat(clients).allSatisfy(client -> assertThat(client.received()).isEmpty());
         server.settle();
-        assertThat(clients).allSatisfy(client -> assertThat(client.heard()).containsExactly("#1 0"));
+        assertThat(clients).allSatisfy(client -> assertThat(client.received()).containsExactly("#1 0"));
     }
 
     @Test

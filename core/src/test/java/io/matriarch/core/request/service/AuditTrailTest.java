@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which changes a server tells of, and whose they are (SURFACE-7). */
+/** The audited changes and their clients (SURFACE-7). */
 class AuditTrailTest {
     private static final int EPHEMERAL = 1;
     private static final int SEQUENTIAL = 2;
@@ -28,8 +28,8 @@ class AuditTrailTest {
         server.clientService.serve(server.now(), server);
     }
 
-    /** Operation, path and outcome of what was told so far. */
-    private List<String> told() {
+    /** The operation, path and outcome of each audit event so far. */
+    private List<String> audited() {
         List<String> told = new ArrayList<>();
         for (AuditedChange change : changes()) {
             told.add(change.opcode() + " " + change.path() + (change.isDone() ? "" : " failed"));
@@ -45,7 +45,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void successAndFailure_areToldWithTheirPaths() {
+    void successAndFailure_areAuditedWithTheirPaths() {
         TestClient client = server.connected();
         client.create("/a");
         client.create("/a");
@@ -55,19 +55,19 @@ class AuditTrailTest {
         client.send(new Request.Sync("/a"));
         client.send(new Request.Exists("/a", false));
         server.settle();
-        assertThat(told())
+        assertThat(audited())
                 .containsExactly("1 /a", "1 /a failed", "15 /a/s-0000000000", "5 /none failed", "2 /a/s-0000000000");
         assertThat(changes().get(2).createMode()).isEqualTo(SEQUENTIAL);
     }
 
     @Test
-    void multi_isToldByItsPartsOrAsOneFailure() {
+    void multi_isAuditedByItsPartsOrAsOneFailure() {
         TestClient client = server.connected();
         Request.Create create = TestClient.create(OpCode.CREATE, "/a", 0);
         client.send(new Request.Multi(List.of(create, new Request.Check("/a", 0), TestClient.set("/a", 0))));
         client.send(new Request.Multi(List.of(TestClient.set("/a", -1), create)));
         server.settle();
-        assertThat(told()).containsExactly("1 /a", "5 /a", "14 null failed");
+        assertThat(audited()).containsExactly("1 /a", "5 /a", "14 null failed");
     }
 
     @Test
@@ -85,37 +85,37 @@ class AuditTrailTest {
 
     /** Hanging up hides nothing. */
     @Test
-    void write_isToldThoughItsClientIsGone() {
+    void write_isAuditedAfterItsClientDisconnects() {
         TestClient client = server.connected();
         client.create("/a");
         server.clientService.linkDown(server.now(), client.link);
         server.settle();
-        assertThat(told()).containsExactly("1 /a");
+        assertThat(audited()).containsExactly("1 /a");
         assertThat(changes().get(0).client().address()).isEqualTo("10.0.0.1");
     }
 
     @Test
-    void ephemeralZnodes_areToldWithTheEndOfTheirSession() {
+    void ephemeralZnodes_areAuditedWhenTheirSessionCloses() {
         TestClient client = server.connected();
         client.send(TestClient.create(OpCode.CREATE, "/e", EPHEMERAL));
         server.settle();
         server.expire(client.sessionId);
-        assertThat(told()).containsExactly("1 /e", "-11 /e");
+        assertThat(audited()).containsExactly("1 /e", "-11 /e");
         assertThat(changes().get(1).client()).isNull();
         assertThat(changes().get(1).sessionId()).isEqualTo(client.sessionId);
     }
 
-    /** What another server passed on is that one's to tell. */
+    /** The server that forwarded a write audits it. */
     @Test
-    void writesThroughOtherServers_areNotTold() {
+    void writesThroughOtherServers_areNotAudited() {
         TestClient client = server.connected();
         Bytes body = TestClient.create(OpCode.CREATE, "/other", 0).encode();
         server.commit(new WriteRequest(client.sessionId, 77, OpCode.CREATE, body, List.of()));
-        assertThat(told()).isEmpty();
+        assertThat(audited()).isEmpty();
     }
 
     @Test
-    void nothing_isToldUnlessItIsWanted() {
+    void nothing_isAuditedUnlessEnabled() {
         Server other = Server.serving();
         other.connected().create("/a");
         other.settle();

@@ -45,11 +45,11 @@ class ClientServiceTest {
         client.send(TestClient.set("/a", 0));
         client.send(get("/a"));
         client.send(-2, OpCode.PING, Bytes.EMPTY);
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.settleOne();
-        assertThat(client.heard()).containsExactly("#1 0 /a", "#2 0 x");
+        assertThat(client.received()).containsExactly("#1 0 /a", "#2 0 x");
         server.settleOne();
-        assertThat(client.heard()).containsExactly("#3 0", "#4 0 new", "#-2 0");
+        assertThat(client.received()).containsExactly("#3 0", "#4 0 new", "#-2 0");
     }
 
     @Test
@@ -57,88 +57,88 @@ class ClientServiceTest {
         TestClient other = server.connected();
         client.create("/a");
         other.send(get("/zookeeper"));
-        assertThat(other.heard()).containsExactly("#1 0 ");
+        assertThat(other.received()).containsExactly("#1 0 ");
     }
 
     @Test
-    void r8ASyncHoldsWhatFollowsItAndEchoesItsPath() {
+    void r8ASyncHoldsLaterRequestsAndEchoesItsPath() {
         client.send(new Request.Sync("/x"));
         client.send(get("/zookeeper"));
         client.create("/a");
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.settleOne();
-        assertThat(client.heard()).containsExactly("#1 0", "#2 0 ");
+        assertThat(client.received()).containsExactly("#1 0", "#2 0 ");
         Reply reply = client.answer(new Request.Sync("/nowhere"));
         assertThat(reply.body()).isEqualTo(new Response.SyncPath("/nowhere"));
     }
 
     @Test
-    void aWriteBehindASyncIsNotPassedOnBeforeItsAnswerLestAReadBetweenThemSeesIt() {
+    void aWriteWaitsForAnEarlierSyncSoThatAReadBetweenThemCannotSeeIt() {
         client.send(new Request.Sync("/x"));
         client.send(get("/a"));
         client.create("/a");
         client.send(get("/a"));
         assertThat(server.outcomesToCome()).isEqualTo(1);
         server.settleOne();
-        assertThat(client.heard()).containsExactly("#1 0", "#2 -101");
+        assertThat(client.received()).containsExactly("#1 0", "#2 -101");
         server.settle();
-        assertThat(client.heard()).containsExactly("#3 0 /a", "#4 0 x");
+        assertThat(client.received()).containsExactly("#3 0 /a", "#4 0 x");
     }
 
     @Test
-    void whatFollowsAnUnknownOperationIsNotDoneWhileTheRefusalWaits() {
+    void requestsAfterAnUnknownOperationDoNotRunWhileItsErrorIsQueued() {
         client.create("/a");
         client.send(888, Bytes.EMPTY);
         client.create("/b");
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 /a", "#2 -6", "closed");
+        assertThat(client.received()).containsExactly("#1 0 /a", "#2 -6", "closed");
         assertThat(server.tree.find("/b")).isNull();
         assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
-    void r9AFreshReadWaitsForASyncThatNobodySees() {
+    void r9ALinearizableReadWaitsForAnInternalSync() {
         TestClient other = server.connected();
         client.auth("matriarch", "reads=linearizable");
-        assertThat(client.heard()).containsExactly("#-4 0");
+        assertThat(client.received()).containsExactly("#-4 0");
         client.send(get("/zookeeper"));
         client.send(get("/a"));
         other.send(get("/zookeeper"));
-        assertThat(other.heard()).containsExactly("#1 0 ");
-        assertThat(client.heard()).isEmpty();
+        assertThat(other.received()).containsExactly("#1 0 ");
+        assertThat(client.received()).isEmpty();
         assertThat(server.outcomesToCome()).as("one sync for both").isEqualTo(1);
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 ", "#2 -101");
+        assertThat(client.received()).containsExactly("#1 0 ", "#2 -101");
         server.pass(1);
         client.send(get("/zookeeper"));
         client.create("/a");
         client.send(get("/a"));
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.settle();
-        assertThat(client.heard()).containsExactly("#3 0 ", "#4 0 /a", "#5 0 x");
+        assertThat(client.received()).containsExactly("#3 0 ", "#4 0 /a", "#5 0 x");
         assertThat(server.clientService.metrics().stats().outstanding()).isZero();
         client.auth("matriarch", "reads=sometimes");
-        assertThat(client.heard()).containsExactly("#-4 -115", "closed");
+        assertThat(client.received()).containsExactly("#-4 -115", "closed");
     }
 
     @Test
-    void syncsOfClosedLinksKeepTheirPlaceInTheLine() {
+    void syncsOfClosedConnectionsKeepTheirPlaceInTheQueue() {
         TestClient other = server.connected();
         client.send(new Request.Sync("/1"));
         other.send(new Request.Sync("/2"));
         server.clientService.linkDown(server.now(), client.link);
         server.settleOne();
-        assertThat(other.heard()).isEmpty();
+        assertThat(other.received()).isEmpty();
         server.settleOne();
-        assertThat(other.heard()).containsExactly("#1 0");
+        assertThat(other.received()).containsExactly("#1 0");
     }
 
     @Test
-    void n7WhatFollowsACloseNeverHappens() {
+    void n7RequestsAfterCloseSessionAreIgnored() {
         client.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
         client.create("/late");
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0", "closed");
+        assertThat(client.received()).containsExactly("#1 0", "closed");
         assertThat(server.tree.find("/late")).isNull();
         assertThat(server.tree.hasSession(client.sessionId)).isFalse();
         assertThat(server.clientService.metrics().stats().connections()).isZero();
@@ -150,9 +150,9 @@ class ClientServiceTest {
         client.create("/a");
         client.send(OpCode.GET_DATA, Bytes.utf8("?"));
         client.send(OpCode.RECONFIG, new Request.Reconfig(null, null, null, 0).encode());
-        assertThat(client.heard()).isEmpty();
+        assertThat(client.received()).isEmpty();
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 0 /a", "#2 -5", "#3 -123");
+        assertThat(client.received()).containsExactly("#1 0 /a", "#2 -5", "#3 -123");
     }
 
     @Test
@@ -162,7 +162,7 @@ class ClientServiceTest {
             other.create("/" + opcode);
             int xid = other.send(opcode, new Request.DeleteContainer("/zookeeper").encode());
             server.settle();
-            assertThat(other.heard()).containsExactly("#1 0 /" + opcode, "#" + xid + " -6", "closed");
+            assertThat(other.received()).containsExactly("#1 0 /" + opcode, "#" + xid + " -6", "closed");
             assertThat(server.tree.hasSession(other.sessionId)).isTrue();
         }
     }
@@ -189,7 +189,7 @@ class ClientServiceTest {
     @Test
     void aFrameWithoutAHeaderClosesTheLink() {
         client.frame(Bytes.wrap(new byte[4]));
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     // --- reads ---------------------------------------------------------------------------------------------------
@@ -221,7 +221,7 @@ class ClientServiceTest {
     }
 
     @Test
-    void a7GetAclHidesHashesFromThoseWithoutAdmin() {
+    void a7GetAclHidesHashesWithoutAdminPermission() {
         List<Acl> acl = List.of(new Acl(31, new Id("digest", "u:h")), new Acl(1, Id.ANYONE));
         client.err(TestClient.create(OpCode.CREATE, "/a", 0, acl));
         Response.AclList shown =
@@ -279,7 +279,7 @@ class ClientServiceTest {
         client.send(new Request.Exists("/a", true));
         client.create("/a");
         server.settle();
-        assertThat(client.heard()).containsExactly("#1 -101", "Created /a", "#2 0 /a");
+        assertThat(client.received()).containsExactly("#1 -101", "Created /a", "#2 0 /a");
     }
 
     @Test
@@ -299,12 +299,12 @@ class ClientServiceTest {
         other.send(new Request.GetChildren("/a", true, false));
         assertThat(server.clientService.metrics().watchCount()).isZero();
         other.send(new Request.Exists("/a", true));
-        other.heard();
+        other.received();
         client.create("/a");
         server.settle();
         client.send(TestClient.set("/a", -1));
         server.settle();
-        assertThat(other.heard()).containsExactly("Created /a");
+        assertThat(other.received()).containsExactly("Created /a");
     }
 
     @Test
@@ -313,32 +313,32 @@ class ClientServiceTest {
         server.settle();
         client.send(watch("/a"));
         client.send(new Request.GetChildren("/a", true, false));
-        client.heard();
+        client.received();
         Request touch = new Request.Multi(List.of(
                 TestClient.set("/a", -1), TestClient.set("/a", -1), TestClient.create(OpCode.CREATE, "/a/b", 0)));
         client.send(new Request.Multi(List.of(TestClient.set("/a", -1), new Request.Check("/none", 0))));
         client.send(touch);
         server.settle();
-        assertThat(client.heard())
+        assertThat(client.received())
                 .containsExactly(
                         "#4 0 [-1:0, -1:-101]", "DataChanged /a", "ChildrenChanged /a", "#5 0 [5:0, 5:0, 1:0]");
     }
 
     @Test
-    void w14EventsOfWhatMayNotBeReadAreWithheldAndUsedUp() {
+    void w14EventsOfUnreadableZnodesAreWithheldAndConsumeTheWatch() {
         List<Acl> own = List.of(new Acl(31, new Id("digest", "u:h")));
         client.create("/a");
         server.settle();
         client.send(new Request.AddWatch("/a", 1));
         client.send(new Request.Exists("/a/secret", true));
-        client.heard();
+        client.received();
         TestClient other = server.connected();
         other.err(TestClient.create(OpCode.CREATE, "/a/secret", 0, own));
         other.err(TestClient.create(OpCode.CREATE, "/a/open", 0));
         other.err(new Request.Delete("/a/secret", -1));
-        assertThat(client.heard()).containsExactly("Created /a/open");
+        assertThat(client.received()).containsExactly("Created /a/open");
         other.err(TestClient.create(OpCode.CREATE, "/a/secret", 0));
-        assertThat(client.heard()).containsExactly("Created /a/secret");
+        assertThat(client.received()).containsExactly("Created /a/secret");
     }
 
     @Test
@@ -360,16 +360,16 @@ class ClientServiceTest {
     void setWatchesSendsMissedEventsBeforeItsReplyWithItsXid() {
         client.create("/a");
         server.settle();
-        client.heard();
+        client.received();
         Request again = new Request.SetWatches(
                 0, List.of("/a", "/gone"), List.of(), List.of("/zookeeper"), List.of(), List.of(), false);
         client.send(Reply.XID_SET_WATCHES, OpCode.SET_WATCHES, again.encode());
-        assertThat(client.heard()).containsExactly("DataChanged /a", "Deleted /gone", "#-8 0");
+        assertThat(client.received()).containsExactly("DataChanged /a", "Deleted /gone", "#-8 0");
         assertThat(server.clientService.metrics().watchCount()).isEqualTo(1);
     }
 
     @Test
-    void watchesGoWithTheirLink() {
+    void watchesAreRemovedWithTheirConnection() {
         client.send(new Request.Exists("/a", true));
         assertThat(server.clientService.metrics().watchCount()).isEqualTo(1);
         assertThat(server.clientService.linkDown(server.now(), client.link)).isTrue();
@@ -383,22 +383,22 @@ class ClientServiceTest {
     void authOvertakesAndItsZxidIsZero() {
         client.create("/a");
         client.auth("digest", "a:b");
-        assertThat(client.heard()).containsExactly("#-4 0");
+        assertThat(client.received()).containsExactly("#-4 0");
         client.send(OpCode.AUTH, new Request.Auth(0, "digest", Bytes.utf8("a:b")).encode());
-        assertThat(client.heard()).containsExactly("#2 0");
+        assertThat(client.received()).containsExactly("#2 0");
     }
 
     @Test
-    void a3ARefusedAuthClosesAndNothingBehindItIsDone() {
+    void a3ARefusedAuthClosesAndLaterRequestsAreIgnored() {
         client.auth("kerberos", "x");
         client.create("/a");
         server.settle();
-        assertThat(client.heard()).containsExactly("#-4 -115", "closed");
+        assertThat(client.received()).containsExactly("#-4 -115", "closed");
         assertThat(server.tree.find("/a")).isNull();
     }
 
     @Test
-    void a2ProofOfTheSuperDigestOpensEveryDoor() {
+    void a2TheSuperDigestGrantsEveryPermission() {
         Server withSuper =
                 new Server(Server.CONFIG.withAccess("super:D/InIHSb7yEEbrWz8b9l71RjZJU=", ZnodeConfig.DEFAULT));
         withSuper.clientService.serve(withSuper.now(), withSuper);
@@ -411,7 +411,7 @@ class ClientServiceTest {
     }
 
     @Test
-    void a12SkippedAclsOpenEveryDoorAndAreStoredAndShownInFull() {
+    void a12SkippedAclsPermitEverythingAndAreStoredAndShownInFull() {
         Server open = new Server(Server.CONFIG.withAccess(null, ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED)));
         open.preparation = new TxnPreparation(
                 open.tree,
@@ -431,7 +431,7 @@ class ClientServiceTest {
                         Response.AclList.class, list -> assertThat(list.acl()).isEqualTo(shut));
         int set = anybody.send(TestClient.set("/a", -1));
         open.settle();
-        assertThat(anybody.heard()).as("the watch is told").containsExactly("DataChanged /a", "#" + set + " 0");
+        assertThat(anybody.received()).as("the watch fires").containsExactly("DataChanged /a", "#" + set + " 0");
         assertThat(anybody.err(TestClient.create(OpCode.CREATE, "/a/b", 0, shut)))
                 .isZero();
         assertThat(anybody.err(new Request.SetAcl("/a/b", shut, -1))).isZero();
@@ -443,24 +443,24 @@ class ClientServiceTest {
         Reply reply = client.answer(new Request.Sasl(Bytes.EMPTY));
         assertThat(reply).isEqualTo(new Reply(reply.xid(), 0, 0, new Response.SaslToken(null)));
         client.send(new Request.Sasl(null));
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     @Test
-    void aRequestIsJudgedByTheIdentitiesOfItsArrival() {
+    void aRequestIsCheckedWithTheIdentitiesAtItsArrival() {
         client.err(TestClient.create(OpCode.CREATE, "/a", 0, List.of(new Acl(31, new Id("digest", "u:h")))));
-        client.heard();
+        client.received();
         client.create("/b");
         client.send(get("/zookeeper"));
         int early = client.send(new Request.GetAcl("/a"));
         client.auth("digest", "u:p");
         server.settle();
-        assertThat(client.heard()).endsWith("#" + early + " -102");
+        assertThat(client.received()).endsWith("#" + early + " -102");
     }
 
     /** Clients tell the next server the last zxid that they heard: an older one would let them see an older state there. */
     @Test
-    void whatIsDecidedBeforeItsTurn_isAnsweredAtTheZxidOfItsTurn() {
+    void anEarlyOutcome_isAnsweredAtTheZxidOfItsTurn() {
         client.err(TestClient.create(OpCode.CREATE, "/a", 0));
         int from = server.effects.size();
         client.create("/b");
@@ -475,7 +475,7 @@ class ClientServiceTest {
         assertThat(zxids).hasSize(3).isSorted();
     }
 
-    // --- bounds and figures --------------------------------------------------------------------------------------
+    // --- bounds and metrics --------------------------------------------------------------------------------------
 
     @Test
     void aFullQueuePausesReadsUntilHalfIsAnswered() {
@@ -486,12 +486,12 @@ class ClientServiceTest {
         for (int i = 0; i < 5; i++) {
             writer.create("/" + i);
         }
-        assertThat(writer.heard()).containsExactly("paused");
+        assertThat(writer.received()).containsExactly("paused");
         small.settleOne();
         small.settleOne();
-        assertThat(writer.heard()).containsExactly("#1 0 /0", "#2 0 /1");
+        assertThat(writer.received()).containsExactly("#1 0 /0", "#2 0 /1");
         small.settleOne();
-        assertThat(writer.heard()).containsExactly("#3 0 /2", "resumed");
+        assertThat(writer.received()).containsExactly("#3 0 /2", "resumed");
     }
 
     @Test
@@ -501,13 +501,13 @@ class ClientServiceTest {
         small.clientService.serve(small.now(), small);
         TestClient writer = small.connected();
         writer.send(new Request.Create(OpCode.CREATE, "/a", Bytes.wrap(new byte[600]), Acl.OPEN, 0, -1));
-        assertThat(writer.heard()).containsExactly("paused");
+        assertThat(writer.received()).containsExactly("paused");
         small.settle();
-        assertThat(writer.heard()).containsExactly("#1 0 /a", "resumed");
+        assertThat(writer.received()).containsExactly("#1 0 /a", "resumed");
     }
 
     @Test
-    void withTooMuchOutstandingInAllLinksThatHaveSomeAreNotReadFrom() {
+    void theTotalLimitPausesConnectionsWithOutstandingRequests() {
         Server small =
                 new Server(Server.CONFIG.withBounds(new ClientQueueLimits(100, 1 << 20, 2, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
@@ -515,14 +515,14 @@ class ClientServiceTest {
         TestClient two = small.connected();
         one.create("/1");
         two.create("/2");
-        assertThat(one.heard()).isEmpty();
-        assertThat(two.heard()).containsExactly("paused");
+        assertThat(one.received()).isEmpty();
+        assertThat(two.received()).containsExactly("paused");
         small.settle();
-        assertThat(two.heard()).containsExactly("#1 0 /2", "resumed");
+        assertThat(two.received()).containsExactly("#1 0 /2", "resumed");
     }
 
     @Test
-    void figures() {
+    void metrics() {
         client.create("/a");
         assertThat(server.clientService.metrics().stats().outstanding()).isEqualTo(1);
         server.pass(3);

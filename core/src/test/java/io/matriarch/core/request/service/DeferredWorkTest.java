@@ -44,7 +44,7 @@ class DeferredWorkTest {
         NAMES.forEach(name -> quiet.send(TestClient.create(OpCode.CREATE, "/wide/" + name, EPHEMERAL)));
         server.settle();
         turns();
-        quiet.heard();
+        quiet.received();
     }
 
     private void start() {
@@ -89,10 +89,10 @@ class DeferredWorkTest {
         heavy.send(new Request.GetData("/wide/new", false));
         change();
 
-        assertThat(quiet.heard()).hasSize(2);
-        assertThat(heavy.heard()).isEmpty();
+        assertThat(quiet.received()).hasSize(2);
+        assertThat(heavy.received()).isEmpty();
         assertThat(turns()).isBetween(9, 11);
-        assertThat(heavy.heard()).containsExactly("#1 0 " + NAMES, "ChildrenChanged /wide", "#2 0 x");
+        assertThat(heavy.received()).containsExactly("#1 0 " + NAMES, "ChildrenChanged /wide", "#2 0 x");
         assertThat(replies(heavy).get(0).zxid()).isEqualTo(zxid);
     }
 
@@ -105,7 +105,7 @@ class DeferredWorkTest {
         server.settle();
         turns();
 
-        assertThat(heavy.heard()).containsExactly("#1 0", "#2 0 " + NAMES.subList(1, 100), "#3 0");
+        assertThat(heavy.received()).containsExactly("#1 0", "#2 0 " + NAMES.subList(1, 100), "#3 0");
     }
 
     private Request watchAll(List<String> child, List<String> persistent) {
@@ -122,10 +122,10 @@ class DeferredWorkTest {
         quiet.send(new Request.Delete("/wide/c0", -1));
         change();
 
-        assertThat(quiet.heard()).hasSize(3);
-        assertThat(heavy.heard()).isEmpty();
+        assertThat(quiet.received()).hasSize(3);
+        assertThat(heavy.received()).isEmpty();
         assertThat(turns()).isGreaterThan(10);
-        assertThat(heavy.heard())
+        assertThat(heavy.received())
                 .containsExactly(
                         "Deleted /wide/c0",
                         "Deleted /wide/c99",
@@ -139,7 +139,7 @@ class DeferredWorkTest {
         quiet.send(new Request.Delete("/wide/c98", -1));
         server.settle();
         turns();
-        assertThat(heavy.heard()).containsExactly("Deleted /wide/c98");
+        assertThat(heavy.received()).containsExactly("Deleted /wide/c98");
     }
 
     @Test
@@ -156,7 +156,7 @@ class DeferredWorkTest {
             server.settle();
             turns();
 
-            assertThat(heavy.heard()).endsWith("Created /last", isBehindAWrite ? "#3 0 /last" : "#2 0 /last");
+            assertThat(heavy.received()).endsWith("Created /last", isBehindAWrite ? "#3 0 /last" : "#2 0 /last");
         }
     }
 
@@ -166,11 +166,11 @@ class DeferredWorkTest {
         heavy.send(watchAll(List.of(), List.of()));
         server.clientService.suspend(server.now(), "the leader was lost");
         turns();
-        assertThat(heavy.heard()).isEmpty();
+        assertThat(heavy.received()).isEmpty();
 
         server.clientService.serve(server.now(), server);
         turns();
-        assertThat(heavy.heard()).containsExactly("#1 0");
+        assertThat(heavy.received()).containsExactly("#1 0");
         assertThat(server.clientService.metrics().watchCount()).isEqualTo(NAMES.size() + 1);
     }
 
@@ -192,7 +192,7 @@ class DeferredWorkTest {
         heavy.send(new Request.CloseSession());
         server.settle();
 
-        assertThat(heavy.heard()).containsExactly("#1 0 /a", "#2 0 " + NAMES, "#3 0", "closed");
+        assertThat(heavy.received()).containsExactly("#1 0 /a", "#2 0 " + NAMES, "#3 0", "closed");
         assertThat(turns()).isZero();
     }
 
@@ -234,7 +234,7 @@ class DeferredWorkTest {
         heavy.send(new Request.GetChildren("/wide", true, false));
         turns();
 
-        assertThat(heavy.heard()).containsExactly("#1 " + ErrorCode.BAD_ARGUMENTS);
+        assertThat(heavy.received()).containsExactly("#1 " + ErrorCode.BAD_ARGUMENTS);
         assertThat(server.clientService.metrics().watchCount()).isZero();
     }
 
@@ -246,7 +246,7 @@ class DeferredWorkTest {
         clients.forEach(client -> client.send(new Request.GetChildren("/wide", false, false)));
         turns();
 
-        assertThat(clients).allSatisfy(client -> assertThat(client.heard()).containsExactly("#1 0 " + NAMES));
+        assertThat(clients).allSatisfy(client -> assertThat(client.received()).containsExactly("#1 0 " + NAMES));
     }
 
     @Test
@@ -261,7 +261,7 @@ class DeferredWorkTest {
         }
         List<String> perTurn = new ArrayList<>();
         for (int turn = 0; turn < 5; turn++) {
-            perTurn.add(heavy.heard().size() + "+" + other.heard().size());
+            perTurn.add(heavy.received().size() + "+" + other.received().size());
             assertThat(quiet.err(new Request.Exists("/big", false))).isZero();
             server.pass(0);
         }
@@ -291,7 +291,7 @@ class DeferredWorkTest {
         heavy.send(new Request.Delete("/wide/c6", -1));
         server.settle();
 
-        assertThat(heavy.heard()).containsExactly("#1 0 /wide/c5", "#2 " + ErrorCode.NO_NODE);
+        assertThat(heavy.received()).containsExactly("#1 0 /wide/c5", "#2 " + ErrorCode.NO_NODE);
         assertThat(server.tree.find("/wide").childNames()).containsExactly("c5");
         assertThat(server.tree.digestMismatch()).isNull();
     }
@@ -301,13 +301,13 @@ class DeferredWorkTest {
         start();
         NAMES.forEach(name -> heavy.send(new Request.GetData("/wide/" + name, true)));
         quiet.send(new Request.GetData("/wide/c99", true));
-        quiet.heard();
+        quiet.received();
         server.clientService.linkDown(server.now(), heavy.link);
         assertThat(server.clientService.metrics().watchCount()).isEqualTo(1);
         server.pass(0);
         change();
 
-        assertThat(quiet.heard()).containsOnlyOnce("Deleted /wide/c99");
+        assertThat(quiet.received()).containsOnlyOnce("Deleted /wide/c99");
         assertThat(turns()).isEqualTo(9);
         assertThat(server.clientService.metrics().watchCount()).isZero();
     }

@@ -24,7 +24,7 @@ class MovedSessionTest {
 
         server.clientService.suspend(server.now(), "the leader is lost");
 
-        assertThat(moved.heard()).containsExactly("closed");
-        assertThat(staying.heard()).isEmpty();
+        assertThat(moved.received()).containsExactly("closed");
+        assertThat(staying.received()).isEmpty();
     }
 }

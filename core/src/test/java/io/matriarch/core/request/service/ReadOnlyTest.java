@@ -42,7 +42,7 @@ class ReadOnlyTest {
     }
 
     @Test
-    void r1AClientThatAllowsItIsServedAndToldThatItIsReadOnly() {
+    void r1AClientThatAllowsReadOnlyModeIsServedInThatMode() {
         readOnly();
         TestClient client = reader();
         ConnectResponse granted = client.connected();
@@ -50,24 +50,24 @@ class ReadOnlyTest {
         assertThat(granted.sessionId()).isNotZero();
         assertThat(client.err(new Request.GetData("/a", true))).isZero();
         assertThat(client.err(new Request.Exists("/b", true))).isEqualTo(ErrorCode.NO_NODE);
-        client.heard();
+        client.received();
         client.send(-2, OpCode.PING, Bytes.EMPTY);
         client.auth("digest", "a:b");
-        assertThat(client.heard()).containsExactly("#-2 0", "#-4 0");
+        assertThat(client.received()).containsExactly("#-2 0", "#-4 0");
     }
 
     @Test
-    void r2AClientThatDoesNotIsClosedWithoutAWord() {
+    void r2AClientThatForbidsReadOnlyModeIsClosedWithoutAReply() {
         readOnly();
         for (boolean hasByte : new boolean[] {true, false}) {
             TestClient plain = server.client();
             plain.frame(asking(0, hasByte, false));
-            assertThat(plain.heard()).containsExactly("closed");
+            assertThat(plain.received()).containsExactly("closed");
         }
     }
 
     @Test
-    void everyChangeIsRefusedUnseenAtTheLastZxidAndTheSessionGoesOn() {
+    void everyWriteIsRefusedUndecodedAtTheLastZxidAndTheSessionContinues() {
         readOnly();
         TestClient client = reader();
         client.connected();
@@ -85,38 +85,38 @@ class ReadOnlyTest {
         for (Request change : changes) {
             assertThat(client.answer(change).err()).as(change.toString()).isEqualTo(ErrorCode.NOT_READ_ONLY);
         }
-        client.heard();
+        client.received();
         client.send(OpCode.RECONFIG, Bytes.EMPTY);
         client.send(OpCode.CREATE_TTL, Bytes.EMPTY);
         client.send(OpCode.SET_DATA, Bytes.EMPTY);
-        assertThat(client.heard()).allMatch(reply -> reply.endsWith(" -119")).hasSize(3);
+        assertThat(client.received()).allMatch(reply -> reply.endsWith(" -119")).hasSize(3);
         assertThat(server.outcomesToCome()).isZero();
         assertThat(server.tree.lastApplied().value()).isEqualTo(zxid);
         assertThat(client.answer(new Request.GetData("/a", false)).zxid()).isEqualTo(zxid);
     }
 
     @Test
-    void itsSessionIsClosedWithAnAnswer() {
+    void closeSessionGetsAResponse() {
         readOnly();
         TestClient client = reader();
         client.connected();
         client.send(OpCode.CLOSE_SESSION, Bytes.EMPTY);
-        assertThat(client.heard()).containsExactly("#1 0", "closed");
+        assertThat(client.received()).containsExactly("#1 0", "closed");
         assertThat(server.clientService.metrics().localSessionCount()).isZero();
     }
 
     @Test
-    void aGlobalSessionIsSentElsewhereWithoutAWord() {
+    void aGlobalSessionIsDisconnectedWithoutAReply() {
         server.clientService.serve(server.now(), server);
         long session = server.connected().sessionId;
         server.clientService.suspend(server.now(), "lost");
         server.clientService.serveReadOnly(server.now());
         TestClient known = server.client();
         known.frame(asking(session, true, true));
-        assertThat(known.heard()).containsExactly("closed");
+        assertThat(known.received()).containsExactly("closed");
         TestClient unknown = server.client();
         unknown.frame(asking(77, true, true));
-        assertThat(unknown.heard()).containsExactly("closed");
+        assertThat(unknown.received()).containsExactly("closed");
     }
 
     @Test
@@ -127,7 +127,7 @@ class ReadOnlyTest {
         TestClient again = server.client();
         again.frame(asking(session, true, true));
         assertThat(again.connected().sessionId()).isEqualTo(session);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
     }
 
     @Test
@@ -136,15 +136,15 @@ class ReadOnlyTest {
         TestClient client = reader();
         long session = client.connected().sessionId();
         server.clientService.endReadOnly("joined");
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         server.clientService.serve(server.now(), server);
         TestClient again = server.client();
         again.frame(asking(session, true, true));
         server.settle();
         assertThat(again.connected()).isEqualTo(ConnectResponse.expired(true));
-        TestClient anew = reader();
+        TestClient reconnected = reader();
         server.settle();
-        assertThat(anew.connected().readOnly()).isFalse();
+        assertThat(reconnected.connected().readOnly()).isFalse();
     }
 
     @Test
@@ -158,12 +158,12 @@ class ReadOnlyTest {
         plain.frame(asking(0, true, false));
         server.clientService.serveReadOnly(server.now());
         assertThat(held.connected().readOnly()).as("it waited, and allows it").isTrue();
-        assertThat(plain.heard()).containsExactly("closed");
+        assertThat(plain.received()).containsExactly("closed");
         old.send(new Request.Exists("/", false));
-        assertThat(old.heard()).isEmpty();
+        assertThat(old.received()).isEmpty();
         server.clientService.endReadOnly("joined");
         server.clientService.serve(server.now(), server);
-        assertThat(old.heard()).containsExactly("#1 0");
+        assertThat(old.received()).containsExactly("#1 0");
     }
 
     @Test
@@ -172,7 +172,7 @@ class ReadOnlyTest {
         TestClient client = reader();
         client.connected();
         server.pass(12_001);
-        assertThat(client.heard()).containsExactly("closed");
+        assertThat(client.received()).containsExactly("closed");
         assertThat(server.clientService.metrics().localSessionCount()).isZero();
     }
 }

@@ -31,7 +31,7 @@ class LegacyWriteCompatibilityTest {
     }
 
     @Test
-    void soItDoesInsideAMulti() {
+    void aCreateWithStatInAMultiBecomesACreate() {
         Request delete = new Request.Delete("/b", 1);
         WriteRequest passed = LegacyWriteCompatibility.translated(
                 written(new Request.Multi(List.of(create(OpCode.CREATE2), delete))));
@@ -39,7 +39,7 @@ class LegacyWriteCompatibilityTest {
     }
 
     @Test
-    void whatTheyDoNotKnowIsFoundInsideAMultiToo() {
+    void unsupportedOperationsAreFoundInsideAMulti() {
         Request container = create(OpCode.CREATE_CONTAINER);
         assertThat(LegacyWriteCompatibility.isUnsupported(container)).isTrue();
         assertThat(LegacyWriteCompatibility.isUnsupported(

@@ -53,7 +53,7 @@ class QuotasTest {
         return new Request.SetData(path, Bytes.utf8(data), -1);
     }
 
-    /** What zkCli does. */
+    /** Sets a quota as zkCli does. */
     private static void setQuota(TestClient client, String path, String limits) {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             client.err(create(QUOTA + path.substring(0, slash), ""));
@@ -99,9 +99,9 @@ class QuotasTest {
         client.err(create("/app", ""));
         setQuota(client, "/app", "count=5,bytes=-1");
         client.answer(new Request.GetData(QUOTA + "/app" + STATS, true));
-        client.heard();
+        client.received();
         client.err(create("/app/a", "x"));
-        assertThat(client.heard()).noneMatch(line -> line.contains(STATS));
+        assertThat(client.received()).noneMatch(line -> line.contains(STATS));
     }
 
     @Test
@@ -249,7 +249,7 @@ class QuotasTest {
     }
 
     @Test
-    void quotaIsCheckedBehindTheParentOfACreationAndBeforeTheVersionOfAChange() {
+    void quotaIsCheckedAfterTheParentOfACreationAndBeforeTheVersionOfAChange() {
         client.err(create("/app", "12"));
         setQuota(client, "/app", "count=-1,bytes=-1=;byteHardLimit=2;countHardLimit=1");
         assertThat(client.err(create("/app/a/b", ""))).isEqualTo(ErrorCode.NO_NODE);
@@ -272,7 +272,7 @@ class QuotasTest {
     }
 
     @Test
-    void ofAMultiEachPartIsJudgedByWhatWasThereBefore() {
+    void eachPartOfAMultiIsCheckedAgainstTheUsageBeforeTheMulti() {
         client.err(create("/app", ""));
         setQuota(client, "/app", "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=2");
         Request both = new Request.Multi(List.of(create("/app/a", ""), create("/app/b", "")));

@@ -42,7 +42,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void k4WithoutTheSwitchTheLeaderRefusesThemAndTheConnectionStays() {
+    void k4WithoutTheSettingTtlZnodesAreRefusedAndTheConnectionStays() {
         Server plain = serving(ZnodeConfig.DEFAULT);
         TestClient other = plain.connected();
         for (int flags : new int[] {TTL, TTL_SEQUENTIAL}) {
@@ -94,7 +94,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void k5ItGoesWhenItWasNotChangedForItsTimeAndHasNoChildren() {
+    void k5AnExpiredZnodeWithoutChildrenIsRemoved() {
         client.err(create("/t", TTL, 100));
         long since = server.tree.find("/t").mtime();
         assertThat(removal("/t", since + 100)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
@@ -102,7 +102,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void k5SetDataBeginsItsTimeAnewAndChildrenKeepIt() {
+    void k5SetDataRestartsTheTtlAndChildrenPreventRemoval() {
         client.err(create("/t", TTL, 100));
         client.err(TestClient.create(OpCode.CREATE, "/t/x", 0));
         long created = server.tree.find("/t").mtime();
@@ -126,7 +126,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void aContainerThatNeverHadChildrenGoesOnlyIfTheOperatorSaysSo() {
+    void anUnusedContainerIsRemovedOnlyIfConfigured() {
         ZnodeConfig.Removal soon = new ZnodeConfig.Removal(1000, 10, 500);
         Server other = serving(ZnodeConfig.DEFAULT.withRemoval(soon));
         for (Server each : List.of(server, other)) {
@@ -140,7 +140,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void aSessionOfServer255IsNoTimeToLive() {
+    void aSessionOfServer255IsNotTreatedAsATtl() {
         long ofServer255 = 0xFF01_2345_6789_0001L;
         server.commit(new WriteRequest(
                 ofServer255, 0, OpCode.CREATE_SESSION, new Request.CreateSession(1000).encode(), List.of()));
@@ -158,7 +158,7 @@ class TimeToLiveTest {
         return removal(server, path, wallMillis);
     }
 
-    /** What becomes of the leader's wish to remove it. */
+    /** Returns the outcome of the leader's request to remove the znode. */
     private static int removal(Server server, String path, long wallMillis) {
         Bytes body = new Request.DeleteContainer(path).encode();
         WriteRequest request = new WriteRequest(0, 0, OpCode.DELETE_CONTAINER, body, List.of());

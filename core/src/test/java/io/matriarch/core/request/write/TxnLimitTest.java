@@ -90,7 +90,7 @@ class TxnLimitTest {
     }
 
     @Test
-    void whatWasRefusedIsAsIfItHadNeverBeenAsked() {
+    void aRefusedRequestLeavesNoPendingChange() {
         int before = preparation.outstandingChanges();
         assertRefused(becomes(create("/n", LIMIT, Acl.OPEN, 0)));
         assertThat(preparation.outstandingChanges()).isEqualTo(before);
@@ -125,7 +125,7 @@ class TxnLimitTest {
 
     /** The scheme auth: a request of a megabyte could become a transaction of a hundred. */
     @Test
-    void aMultiThatGrowsIsGivenUpBeforeItIsMadeWhole() {
+    void aMultiStopsExpandingAtTheLimit() {
         identities = manyIdentities();
         assertRefused(becomes(ofCreations(1000, MINE)));
         assertThat(refused).hasSize(1);
@@ -185,7 +185,7 @@ class TxnLimitTest {
 
     /** The leader's idea of the tree, of which it tells the digest, takes the unnamed ones away too. */
     @Test
-    void digestsAfterSuchAnEndAreRight() {
+    void digestsAfterACloseSessionWithoutPathsAreCorrect() {
         for (int i = 0; i < 40; i++) {
             apply(becomes(create("/ephemeral-" + i, 0, Acl.OPEN, 1)));
         }
@@ -194,7 +194,7 @@ class TxnLimitTest {
     }
 
     @Test
-    void aSessionWithAFewIsEndedByNames() {
+    void aCloseSessionWithFewEphemeralsListsTheirPaths() {
         apply(becomes(create("/e", 0, Acl.OPEN, 1)));
         assertThat(becomes(new Request.CloseSession()).body()).isEqualTo(new CloseSessionTxn(List.of("/e")));
     }

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What writes do and how they fail, CLIENT-6.2, CLIENT-6.3, CLIENT-9.3, CLIENT-12 and scenarios C*, S*, M*, A*, K*. */
+/** The effects and errors of writes: CLIENT-6.2, CLIENT-6.3, CLIENT-9.3, CLIENT-12 and scenarios C*, S*, M*, A*, K*. */
 class WritesTest {
     private final Server server = Server.serving();
     private final TestClient client = server.connected();
@@ -212,14 +212,14 @@ class WritesTest {
     @Test
     void versionsAreComparedWithWritesInFlight() {
         create("/a", 0);
-        client.heard();
+        client.received();
         client.send(TestClient.set("/a", 0));
         client.send(TestClient.set("/a", 0));
         client.send(TestClient.set("/a", 1));
         client.send(new Request.Delete("/a", 2));
         client.send(TestClient.set("/a", -1));
         server.settle();
-        assertThat(client.heard()).extracting(s -> s.split(" ")[1]).containsExactly("0", "-103", "0", "0", "-101");
+        assertThat(client.received()).extracting(s -> s.split(" ")[1]).containsExactly("0", "-103", "0", "0", "-101");
     }
 
     @Test
@@ -232,7 +232,7 @@ class WritesTest {
     // --- access --------------------------------------------------------------------------------------------------
 
     @Test
-    void c6C7A6AuthInAccessLists() {
+    void c6C7A6AuthInAcls() {
         Request.Create own = TestClient.create(OpCode.CREATE, "/own", 0, acl(31, "auth", ""));
         assertThat(client.err(own)).isEqualTo(ErrorCode.INVALID_ACL);
         client.auth("digest", "pat:test");
@@ -257,7 +257,7 @@ class WritesTest {
     }
 
     @Test
-    void c12TheRootsAccessListGuardsTopLevelCreates() {
+    void c12TheRootAclGuardsTopLevelCreates() {
         client.auth("digest", "pat:test");
         client.err(new Request.SetAcl("/", acl(31, "auth", ""), -1));
         TestClient other = server.connected();
@@ -334,14 +334,16 @@ class WritesTest {
     }
 
     @Test
-    void afterAFailedMultiTheChecksSeeWhatWasThereBeforeInFlight() {
+    void aFailedMultiRestoresThePendingState() {
         create("/p", 0);
-        client.heard();
+        client.received();
         client.send(TestClient.set("/p", 0));
         client.send(new Request.Multi(List.of(TestClient.set("/p", 1), new Request.Check("/none", 0))));
         client.send(TestClient.set("/p", 1));
         server.settle();
-        assertThat(client.heard()).extracting(s -> s.split(" ", 2)[1]).containsExactly("0", "0 [-1:0, -1:-101]", "0");
+        assertThat(client.received())
+                .extracting(s -> s.split(" ", 2)[1])
+                .containsExactly("0", "0 [-1:0, -1:-101]", "0");
     }
 
     // --- sessions ------------------------------------------------------------------------------------------------
@@ -389,7 +391,7 @@ class WritesTest {
     // --- what only peers send ------------------------------------------------------------------------------------
 
     @Test
-    void r26WhatCannotBeDecodedBecomesAnErrorTransactionOfItsOwn() {
+    void r26AMalformedRequestBecomesAnErrorTransaction() {
         WriteRequest broken = new WriteRequest(client.sessionId, 9, OpCode.CREATE, Bytes.utf8("x"), List.of());
         Txn txn = server.preparation.prepare(broken, zxid(1), 5);
         assertThat(txn.header().zxid()).isEqualTo(zxid(1));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * ZAB-6.2: the digest of a transaction is that of the tree after it, outstanding transactions included. The oracle is
  * the tree itself, which computes its digest when the transaction is applied, any number of transactions later.
  */
-class DigestLawsTest {
+class DigestInvariantsTest {
     private static final int SEEDS = 60;
     private static final int REQUESTS = 400;
     private static final List<Id> NOBODY = List.of();
