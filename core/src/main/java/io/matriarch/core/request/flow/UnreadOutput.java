@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the output that the host has and the client is not known to have read, and judges how fast the client reads. Output is <i>awaited</i>
- * once the host has been asked to report when it is read. At most one such notification is pending.
+ * Tracks the output that the host has and the client is not known to have read, and judges how fast the client reads. Output is
+ * <i>awaited</i> once the host has been asked to report when it is read. At most one such notification is pending.
  */
 public final class UnreadOutput {
     /** A client that takes longer to read its window is a slow reader. */

@@ -48,7 +48,7 @@ import java.util.List;
  * earlier request on the connection is outstanding. Replies are sent strictly in request order, except that an auth request is answered as
  * soon as it is read. The watch events of a transaction are sent before its reply.
  *
- * <p>This class only builds the parts and delegates to one of four entry points, by the source of the input:
+ * <p>This class builds the parts and delegates to one of four entry points, by the source of the input:
  *
  * <ul>
  *   <li>{@link ConnectionEvents}: the host. A frame continues through {@link FrameIntake} and {@link RequestPipeline}.
@@ -239,12 +239,12 @@ public final class ClientService {
 
     // --- outcomes ------------------------------------------------------------------------------------------------
 
-    /** Handles the leader's response to {@link Upstream#revalidate}. */
     /** Completes the oldest pending sync. Every transaction that it must reflect has been applied. */
     public void synced(Now now) {
         upstreamEvents.synced(now);
     }
 
+    /** Handles the leader's response to {@link Upstream#revalidate}. */
     public void revalidated(Now now, long sessionId, boolean isValid) {
         upstreamEvents.revalidated(now, sessionId, isValid);
     }

@@ -22,7 +22,7 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 
-/** Decodes and checks each request, and passes it to the {@link Responder} and, if it needs the leader, the {@link RequestForwarder} (CLIENT-4). */
+/** Decodes and checks each request, and passes it to the {@link Responder} and the {@link RequestForwarder} (CLIENT-4). */
 final class RequestPipeline {
 
     private static final int OPCODE_AT = 4;
