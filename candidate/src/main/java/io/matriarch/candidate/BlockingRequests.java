@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * REQUESTTIMEOUT when the time limit is over. After a timeout or an interrupt, a write may still be applied.
  */
 final class BlockingRequests {
-    static final long PAUSE_MILLIS = 100;
+    private static final long PAUSE_MILLIS = 100;
     private static final long CLIENT_POLL_MILLIS = 10;
 
     private final ElectionSession session;
@@ -89,10 +89,6 @@ final class BlockingRequests {
     /** Sends everything on the session of {@code client}, and fails with SESSIONEXPIRED once that has ended. */
     BlockingRequests on(ZooKeeper client) {
         return new BlockingRequests(session, limit, client);
-    }
-
-    static boolean isUnanswered(Code code) {
-        return ResultCodes.isLoss(code) || code == Code.OPERATIONTIMEOUT || code == Code.SESSIONMOVED;
     }
 
     /** The client of the current session, which may not be connected. */
@@ -233,11 +229,11 @@ final class BlockingRequests {
             if (code != Code.NONODE) {
                 throw KeeperException.create(code, path);
             }
-            int slash = path.lastIndexOf('/');
-            if (slash <= 0) {
+            String parent = ZnodePaths.parentOf(path);
+            if (parent.equals("/")) {
                 throw new IllegalStateException(ResultCodes.rootMissing(session.chroot()));
             }
-            make(path.substring(0, slash), new byte[0]);
+            make(parent, new byte[0]);
         }
     }
 
@@ -260,7 +256,7 @@ final class BlockingRequests {
             if (!limit.awaitReply(reply)) {
                 throw new KeeperException.RequestTimeoutException();
             }
-            if (!isUnanswered(reply.join().code)) {
+            if (!ResultCodes.isUnanswered(reply.join().code)) {
                 return reply.join();
             }
             pause(PAUSE_MILLIS);

@@ -342,7 +342,7 @@ final class Campaign {
         @Override
         public void on(CampaignEvent.StepAsideRequested event) {
             String to = event.successor();
-            String name = to.substring(to.lastIndexOf('/') + 1);
+            String name = ZnodePaths.nameOf(to);
             if (intent != Intent.STAND || tenure.lease() == null) {
                 outbox.notifyListener(
                         CandidacyEvent.Warning.of("cannot step aside for " + name + ": this candidate does not lead"));

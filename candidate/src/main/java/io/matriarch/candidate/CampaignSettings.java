@@ -7,7 +7,7 @@ import java.util.function.Predicate;
  *
  * @param parent the parent of the candidates' znodes, for example {@code /candidates}
  * @param naming the naming scheme of the znodes
- * @param priority 0 to {@link Layout#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
+ * @param priority 0 to {@link ZnodeNaming#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
  * @param isPreemptible whether a leader also yields to a higher priority
  * @param aim the goal of the campaign
  * @param isSessionOwn whether the session serves only this campaign
@@ -28,16 +28,16 @@ record CampaignSettings(
 
     CampaignSettings(
             String parent,
-            Layout layout,
+            ZnodeNaming naming,
             int priority,
             boolean isPreemptible,
             CampaignGoal aim,
             boolean isSessionOwn,
             Predicate<String> blocks) {
-        this(parent, layout.naming(), priority, isPreemptible, aim, isSessionOwn, blocks, "");
+        this(parent, naming, priority, isPreemptible, aim, isSessionOwn, blocks, "");
     }
 
     static CampaignSettings election(String parent) {
-        return new CampaignSettings(parent, Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, true, ALL);
+        return new CampaignSettings(parent, ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, true, ALL);
     }
 }

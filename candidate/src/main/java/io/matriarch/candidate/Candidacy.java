@@ -56,7 +56,7 @@ public final class Candidacy implements AutoCloseable {
     /** Completes when the first leadership ends, which may be long before the znode can be deleted. */
     private final CompletableFuture<Void> steppedDown = new CompletableFuture<>();
 
-    private final SessionKeeper.Follower follower = new SessionEvents();
+    private final SessionListener follower = new SessionEvents();
     private final CampaignEffect.Handler effects = new Effects();
 
     /** The callers that wait for the next leadership. Used on the session's thread. */
@@ -451,7 +451,7 @@ public final class Candidacy implements AutoCloseable {
         }
     }
 
-    private final class SessionEvents implements SessionKeeper.Follower {
+    private final class SessionEvents implements SessionListener {
         @Override
         public void connected(long sessionId, int millis) {
             String refusal = hasTokens ? session.dataLoss().refusal() : null;

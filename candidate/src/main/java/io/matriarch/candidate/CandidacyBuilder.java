@@ -48,7 +48,7 @@ public final class CandidacyBuilder {
             ElectionSession.@Nullable Builder ownSession, @Nullable ElectionSession sharedSession, String path) {
         this.ownSession = ownSession;
         this.sharedSession = sharedSession;
-        this.path = ElectionSession.checked(path);
+        this.path = Limits.recipePath(path);
     }
 
     /** Sets the requested session timeout. The default is 10 seconds, and the servers may grant another value. Not for a shared session. */
@@ -163,8 +163,9 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the value is out of range
      */
     public CandidacyBuilder priority(int value) {
-        if (value < 0 || value > Layout.MAX_PRIORITY) {
-            throw new IllegalArgumentException("the priority must be 0 to " + Layout.MAX_PRIORITY + ", not " + value);
+        if (value < 0 || value > ZnodeNaming.MAX_PRIORITY) {
+            throw new IllegalArgumentException(
+                    "the priority must be 0 to " + ZnodeNaming.MAX_PRIORITY + ", not " + value);
         }
         priority = value;
         return this;

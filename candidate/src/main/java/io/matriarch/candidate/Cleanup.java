@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooKeeper;
  * too. A deletion is ordered after the requests that the caller has already sent. Thread-safe.
  */
 final class Cleanup {
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(BlockingRequests.PAUSE_MILLIS);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SessionKeeper keeper;
     private final SessionThread thread;
@@ -49,14 +49,12 @@ final class Cleanup {
         // Without the sync, a lagging server could still show the znode that an earlier attempt deleted.
         AtomicBoolean isSynced = new AtomicBoolean();
         client.sync(
-                path,
-                (code, p, context) -> isSynced.set(!BlockingRequests.isUnanswered(ResultCodes.codeOf(code))),
-                null);
+                path, (code, p, context) -> isSynced.set(!ResultCodes.isUnanswered(ResultCodes.codeOf(code))), null);
         client.getData(
                 path,
                 false,
                 (code, p, context, content, stat) -> {
-                    if (!isSynced.get() || BlockingRequests.isUnanswered(ResultCodes.codeOf(code))) {
+                    if (!isSynced.get() || ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
                         thread.later(RETRY_NANOS, () -> deleteIfOwned(client, path, isOwnContent));
                     } else if (stat != null
                             && stat.getEphemeralOwner() == client.getSessionId()
@@ -72,7 +70,7 @@ final class Cleanup {
                 path,
                 -1,
                 (code, p, context) -> {
-                    if (BlockingRequests.isUnanswered(ResultCodes.codeOf(code))) {
+                    if (ResultCodes.isUnanswered(ResultCodes.codeOf(code))) {
                         thread.later(RETRY_NANOS, retry);
                     }
                 },

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** The candidates under one path, ordered by sequence number. Names without a sequence number are ignored. */
@@ -32,6 +33,17 @@ final class Contenders {
                     .thenComparing(Contender::name));
         }
         return new Contenders(found);
+    }
+
+    /** Describes a candidate whose znode has been read. */
+    static Member memberOf(String path, byte @Nullable [] content, Stat stat) {
+        return new Member(
+                path,
+                SequenceNumber.of(path),
+                stat.getEphemeralOwner(),
+                stat.getCzxid(),
+                stat.getCtime(),
+                content == null ? new byte[0] : content);
     }
 
     List<String> names() {
@@ -86,7 +98,7 @@ final class Contenders {
         String best = null;
         int highest = priority;
         for (Contender contender : inOrder) {
-            int its = Layout.priorityOf(contender.name());
+            int its = ZnodeNaming.priorityOf(contender.name());
             if (its > highest) {
                 best = contender.name();
                 highest = its;

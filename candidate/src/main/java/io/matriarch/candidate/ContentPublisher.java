@@ -5,7 +5,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the content of a candidate's znode up to date. Used on the session's thread. */
-final class ContentPublisher implements SessionKeeper.Follower {
+final class ContentPublisher implements SessionListener {
     private final ElectionSession session;
     private byte[] content;
     /** The content with which the znode was created or last written. */

@@ -9,7 +9,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the content of one znode, across reconnects and session expiries. Its state belongs to the session's thread. */
-public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower {
+public final class ContentWatch implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = 1_000_000_000;
 
     private final ElectionSession session;

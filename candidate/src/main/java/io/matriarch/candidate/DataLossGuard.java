@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * has seen a later zxid than their own, but a new session has seen none. This class carries the highest zxid over to the next session, and
  * compares it with the ensemble's on each connection until the ensemble is ahead.
  */
-final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Preparation {
+final class DataLossGuard implements SessionListener, SessionKeeper.Preparation {
     private final SessionKeeper keeper;
     private final boolean mayRejoin;
     private final Problems.Slot problem;
@@ -57,7 +57,7 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
     }
 
     private void answered(ZooKeeper client, Code code, Runnable done) {
-        if (BlockingRequests.isUnanswered(code)) {
+        if (ResultCodes.isUnanswered(code)) {
             return; // the keeper tries again
         }
         long zxid = lastZxid(client);
@@ -72,7 +72,8 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
     private void lost(long zxid) {
         String fact = String.format(
                 Locale.ROOT,
-                "the servers have lost their data or belong to another ensemble: their zxid is 0x%x, but this client has seen 0x%x",
+                "the servers have lost their data or belong to another ensemble: their zxid is 0x%x, but this client"
+                        + " has seen 0x%x",
                 zxid,
                 formerZxid);
         if (mayRejoin) {
@@ -81,9 +82,10 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
                     + ". Rejoining with lower fencing tokens; reset the highest token wherever tokens are checked");
         } else {
             loss = fact
-                    + ". Fencing tokens would fall, so this instance does not lead, lock or take items. Restore the servers' data,"
-                    + " or reset the highest token wherever tokens are checked and restart this instance."
-                    + " With the option rejoinAfterDataLoss (--rejoin-after-data-loss for elect), it rejoins by itself";
+                    + ". Fencing tokens would fall, so this instance does not lead, lock or take items. Restore the"
+                    + " servers' data, or reset the highest token wherever tokens are checked and restart this"
+                    + " instance. With the option rejoinAfterDataLoss (--rejoin-after-data-loss for elect), it rejoins"
+                    + " by itself";
             warnings.accept(loss); // candidacies report it to their own listeners when they stay out
         }
     }
@@ -128,9 +130,9 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
             connection.setAccessible(true);
             return ((ClientCnxn) connection.get(client)).getLastZxid();
         } catch (ReflectiveOperationException | RuntimeException e) {
-            keeper.warn(
-                    "cannot check whether the servers have lost data, because the client's last zxid is not accessible: "
-                            + e);
+            keeper.warn("cannot check whether the servers have lost data, because the client's last zxid is not"
+                    + " accessible: "
+                    + e);
             return 0;
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * looks like an outage. In the second half of the session timeout, when all leases have ended, a temporary session therefore tries to
  * connect too. Used on the session's thread.
  */
-final class DataLossProbe implements SessionKeeper.Follower {
+final class DataLossProbe implements SessionListener {
     private final SessionKeeper keeper;
     private final SessionThread thread;
     private final Executor blockingExecutor;

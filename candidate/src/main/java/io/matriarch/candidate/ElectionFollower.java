@@ -26,7 +26,7 @@ public final class ElectionFollower implements AutoCloseable {
     private final boolean isSessionOwn;
     private final Consumer<Optional<Member>> listener;
     private final SerialExecutor listening;
-    private final SessionKeeper.Follower follower = new SessionEvents();
+    private final SessionListener follower = new SessionEvents();
 
     private final WatchScope watches;
     private final Problems.Slot problem;
@@ -150,7 +150,7 @@ public final class ElectionFollower implements AutoCloseable {
         if (code == Code.OK && stat != null) {
             if (stat.getCzxid() >= highestToken) {
                 highestToken = stat.getCzxid();
-                tell(Optional.of(GroupWatch.memberOf(first, content, stat)));
+                tell(Optional.of(Contenders.memberOf(first, content, stat)));
             }
         } else if (code == Code.NONODE) {
             list(false);
@@ -225,7 +225,7 @@ public final class ElectionFollower implements AutoCloseable {
         }
     }
 
-    private final class SessionEvents implements SessionKeeper.Follower {
+    private final class SessionEvents implements SessionListener {
         @Override
         public void connected(long sessionId, int timeoutMillis) {
             // The new server may lag behind the state that was already reported.
@@ -264,13 +264,13 @@ public final class ElectionFollower implements AutoCloseable {
         Builder(ElectionSession session, String path) {
             this.session = session;
             this.connectString = "";
-            this.path = ElectionSession.checked(path);
+            this.path = Limits.recipePath(path);
         }
 
         private Builder(String connectString, String path) {
             this.session = null;
             this.connectString = connectString;
-            this.path = ElectionSession.checked(path);
+            this.path = Limits.recipePath(path);
         }
 
         /**

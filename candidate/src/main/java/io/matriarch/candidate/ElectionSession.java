@@ -87,7 +87,10 @@ public final class ElectionSession implements AutoCloseable {
     /** Returns an exclusive lock that also excludes the mutex of another library. */
     public DistributedLock lock(String path, LockLayout layout) {
         return new DistributedLock(
-                this, checked(path), Objects.requireNonNull(layout, "layout").exclusive(), false);
+                this,
+                Limits.recipePath(path),
+                Objects.requireNonNull(layout, "layout").exclusive(),
+                false);
     }
 
     /** Returns a lock for many readers or one writer. */
@@ -97,7 +100,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns a lock for many readers or one writer that is shared with the read-write lock of another library. */
     public ReadWriteLock readWriteLock(String path, LockLayout layout) {
-        return new ReadWriteLock(this, checked(path), Objects.requireNonNull(layout, "layout"));
+        return new ReadWriteLock(this, Limits.recipePath(path), Objects.requireNonNull(layout, "layout"));
     }
 
     /** Returns a set of locks that are acquired together or not at all. */
@@ -124,17 +127,17 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalArgumentException for {@link LockLayout#KAZOO}
      */
     public Semaphore semaphore(String path, int permits, LockLayout layout) {
-        return new Semaphore(this, checked(path), permits, Objects.requireNonNull(layout, "layout"));
+        return new Semaphore(this, Limits.recipePath(path), permits, Objects.requireNonNull(layout, "layout"));
     }
 
     /** Returns a shared counter. */
     public Counter counter(String path) {
-        return new Counter(this, checked(path));
+        return new Counter(this, Limits.recipePath(path));
     }
 
     /** Returns the group whose members are the children of {@code path}. */
     public Group group(String path) {
-        return new Group(this, checked(path));
+        return new Group(this, Limits.recipePath(path));
     }
 
     /**
@@ -143,22 +146,22 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalArgumentException if the content does not fit into a request
      */
     public KeptZnode keep(String path, byte[] content) {
-        return KeptZnode.start(this, checked(path), content);
+        return KeptZnode.start(this, Limits.recipePath(path), content);
     }
 
     /** Returns a work queue. */
     public WorkQueue queue(String path) {
-        return new WorkQueue(this, checked(path));
+        return new WorkQueue(this, Limits.recipePath(path));
     }
 
     /** Returns a service registry that is compatible with Curator's x-discovery. Requires jackson-databind. */
     public ServiceDirectory services(String path) {
-        return new ServiceDirectory(this, checked(path));
+        return new ServiceDirectory(this, Limits.recipePath(path));
     }
 
     /** Returns one party of a barrier for {@code parties} processes. */
     public Barrier barrier(String path, int parties) {
-        return new Barrier(this, checked(path), parties);
+        return new Barrier(this, Limits.recipePath(path), parties);
     }
 
     /**
@@ -168,7 +171,7 @@ public final class ElectionSession implements AutoCloseable {
      * @param listener runs on its own thread, one call at a time
      */
     public ContentWatch watchContent(String path, Consumer<Optional<byte[]>> listener) {
-        return ContentWatch.start(this, checked(path), Objects.requireNonNull(listener, "listener"));
+        return ContentWatch.start(this, Limits.recipePath(path), Objects.requireNonNull(listener, "listener"));
     }
 
     /** Caches a subtree and reports each change. The listener runs on its own thread, one call at a time. */
@@ -186,7 +189,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #share(String, Collection, Shares.Work)}, with options. */
     public Shares.Builder share(String path, Collection<String> parts) {
-        return new Shares.Builder(this, checked(path), parts);
+        return new Shares.Builder(this, Limits.recipePath(path), parts);
     }
 
     /** Takes part in a job that runs once for each scheduled time, on one instance. All instances must pass the same schedule. */
@@ -197,7 +200,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #job(String, Schedule, ScheduledJob.Work)}, with options and with the fencing token for each run. */
     public ScheduledJob.Builder job(String path, Schedule schedule) {
-        return new ScheduledJob.Builder(this, checked(path), Objects.requireNonNull(schedule, "schedule"));
+        return new ScheduledJob.Builder(this, Limits.recipePath(path), Objects.requireNonNull(schedule, "schedule"));
     }
 
     /**
@@ -208,7 +211,7 @@ public final class ElectionSession implements AutoCloseable {
      */
     public List<JobRun> jobRuns(String path) throws InterruptedException {
         try {
-            return new JobHistory(this, checked(path)).read(null).runs();
+            return new JobHistory(this, Limits.recipePath(path)).read(null).runs();
         } catch (KeeperException e) {
             throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
         }
@@ -217,15 +220,6 @@ public final class ElectionSession implements AutoCloseable {
     /** Returns a builder for a follower of the election under {@code path}. */
     public ElectionFollower.Builder follow(String path) {
         return new ElectionFollower.Builder(this, path);
-    }
-
-    /** Returns the path. Throws IllegalArgumentException if it is invalid or the root. */
-    static String checked(String path) {
-        if (Limits.path(path).equals("/")) {
-            throw new IllegalArgumentException(
-                    "the path cannot be /: use a path of its own, such as /elections/billing");
-        }
-        return path;
     }
 
     /** Returns whether a {@link Witness} will close the session immediately if this process dies. */
@@ -318,7 +312,7 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     /** Registers a listener for session events. Throws IllegalStateException if the session is closed. */
-    void follow(SessionKeeper.Follower follower) {
+    void follow(SessionListener follower) {
         if (!execute(() -> keeper.follow(follower))) {
             requireOpen();
         }

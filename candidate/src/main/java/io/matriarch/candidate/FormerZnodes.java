@@ -82,13 +82,13 @@ final class FormerZnodes implements SessionKeeper.Preparation {
     }
 
     private CompletableFuture<Boolean> deleteMatching(ZooKeeper client, Former znode) {
-        String parent = znode.path.substring(0, znode.path.lastIndexOf('/'));
+        String parent = ZnodePaths.parentOf(znode.path);
         CompletableFuture<CompletableFuture<Boolean>> listed = new CompletableFuture<>();
         childLists.listCandidates(
                 client,
                 parent,
                 (code, names) -> listed.complete(
-                        BlockingRequests.isUnanswered(code)
+                        ResultCodes.isUnanswered(code)
                                 ? CompletableFuture.completedFuture(false)
                                 : allAnswered(names.stream()
                                         .map(name -> parent + "/" + name)
@@ -99,7 +99,7 @@ final class FormerZnodes implements SessionKeeper.Preparation {
 
     private static CompletableFuture<Boolean> deleteIfOwned(ZooKeeper client, String path, long sessionId) {
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
-        Consumer<Code> finish = code -> isAnswered.complete(!BlockingRequests.isUnanswered(code));
+        Consumer<Code> finish = code -> isAnswered.complete(!ResultCodes.isUnanswered(code));
         client.exists(
                 path,
                 false,

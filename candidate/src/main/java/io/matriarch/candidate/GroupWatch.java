@@ -14,7 +14,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the members under a path. Its state belongs to the session's thread. */
-public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
+public final class GroupWatch implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ElectionSession session;
@@ -135,7 +135,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         if (isClosed) {
             return;
         }
-        String name = changed.substring(changed.lastIndexOf('/') + 1);
+        String name = ZnodePaths.nameOf(changed);
         if (changed.equals(path)) {
             list();
         } else if (names.contains(name)) {
@@ -256,22 +256,12 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
             known.remove(name);
             watches.release(path + "/" + name);
         } else if (code == Code.OK && stat != null) {
-            known.put(name, memberOf(path + "/" + name, content, stat));
+            known.put(name, Contenders.memberOf(path + "/" + name, content, stat));
         } else {
             known.remove(name);
             failed(code, "reading " + path + "/" + name);
         }
         tellIfWhole();
-    }
-
-    static Member memberOf(String path, byte @Nullable [] content, Stat stat) {
-        return new Member(
-                path,
-                SequenceNumber.of(path),
-                stat.getEphemeralOwner(),
-                stat.getCzxid(),
-                stat.getCtime(),
-                content == null ? new byte[0] : content);
     }
 
     private void tellIfWhole() {

@@ -107,8 +107,10 @@ final class JobHistory {
             return new Snapshot(List.of(), List.of(), MISSING, Instant.EPOCH);
         }
         List<JobRun> runs = parse(runsPath, znode).stream()
-                .map(run ->
-                        reported.stream().filter(run::isSameAttempt).findFirst().orElse(run))
+                .map(run -> reported.stream()
+                        .filter(JobRuns.sameAttemptAs(run))
+                        .findFirst()
+                        .orElse(run))
                 .toList();
         return new Snapshot(
                 runs,
@@ -119,7 +121,7 @@ final class JobHistory {
 
     private static List<JobRun> parse(String path, BlockingRequests.Znode znode) {
         try {
-            return JobRun.parse(znode.text());
+            return JobRuns.parse(znode.text());
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
                     "Invalid content of " + path + ": " + e.getMessage() + ". Correct or delete that znode", e);
@@ -130,7 +132,7 @@ final class JobHistory {
     Optional<Snapshot> write(Leadership leadership, Snapshot before, List<JobRun> runs, JobPosition position)
             throws KeeperException, InterruptedException {
         List<JobRun> kept = List.copyOf(runs.subList(Math.max(0, runs.size() - REMEMBERED), runs.size()));
-        String text = JobRun.textOf(kept);
+        String text = JobRuns.textOf(kept);
         Op setRuns = before.isMissing()
                 ? Op.create(runsPath, bytes(text), session.acl(), CreateMode.PERSISTENT)
                 : Op.setData(runsPath, bytes(text), before.version);
@@ -163,12 +165,12 @@ final class JobHistory {
     /** Stores the outcome of a run without being the leader. */
     void report(JobRun run) throws KeeperException, InterruptedException {
         String report = runsPath + "/" + REPORT + UUID.randomUUID();
-        String line = JobRun.textOf(List.of(run));
+        String line = JobRuns.textOf(List.of(run));
         calls.make(report, bytes(line));
         // Read after the write, so that the server is up to date. The run may be unrecorded, or its outcome recorded
         // already.
         String stored = calls.read(runsPath).map(BlockingRequests.Znode::text).orElse("");
-        if (stored.contains(line) || JobRun.parse(stored).stream().noneMatch(run::isSameAttempt)) {
+        if (stored.contains(line) || JobRuns.parse(stored).stream().noneMatch(JobRuns.sameAttemptAs(run))) {
             session.services().cleanup().deleteUnique(report);
         }
     }

@@ -43,7 +43,8 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
      * @param idleSince when this instance became the leader or finished its last run
      */
     Instant next(List<JobRun> runs, JobPosition position, Failover failover, Instant idleSince, Instant now) {
-        Optional<JobRun> notStarted = runs.stream().filter(JobRun::isNotStarted).findFirst();
+        Optional<JobRun> notStarted =
+                runs.stream().filter(JobRuns::isNotStarted).findFirst();
         if (notStarted.isPresent()) {
             return notStarted.get().due();
         }

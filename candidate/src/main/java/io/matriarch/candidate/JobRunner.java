@@ -200,7 +200,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             }
             if (!runs.isEmpty()
                     && last(runs).outcome() == JobRun.Outcome.LEFT
-                    && !last(runs).isNotStarted()
+                    && !JobRuns.isNotStarted(last(runs))
                     && (!runs.equals(stored.runs()) || !stored.reports().isEmpty())) {
                 session.warn(
                         "The run of the job at " + path + " for " + last(runs).due() + " was abandoned by "
@@ -230,7 +230,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             List<JobRun> runs = stored.runs().stream()
                     .filter(run -> !JobPlanner.isPremature(run, stored.writtenAt(), now))
                     .map(run -> run.outcome() == JobRun.Outcome.RUNNING
-                            ? run.ended(JobRun.Outcome.LEFT, Duration.ZERO)
+                            ? JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO)
                             : run)
                     .toList();
             JobRun last = stored.runs().isEmpty() ? null : last(stored.runs());
@@ -262,7 +262,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             JobRun run = new JobRun(due, clock.instant(), Duration.ZERO, JobRun.Outcome.RUNNING, instance);
             // From here on the run may be recorded even if no reply comes, so its outcome must be stored one way or the
             // other.
-            JobRun unrecorded = run.notStarted();
+            JobRun unrecorded = JobRuns.notStarted(run);
             position = planner.started(position, due);
             try {
                 Optional<JobHistory.Snapshot> started = write(
@@ -270,13 +270,14 @@ final class JobRunner implements CandidacyBuilder.Task {
                         with(
                                 stored.runs(),
                                 run,
-                                other -> other.isNotStarted() && other.due().equals(due)));
+                                other -> JobRuns.isNotStarted(other)
+                                        && other.due().equals(due)));
                 if (started.isEmpty() || !leadership.isCurrent()) {
                     return false;
                 }
                 unrecorded = perform(run);
                 idleSince = clock.instant();
-                if (write(started.get(), with(started.get().runs(), unrecorded, run::isSameAttempt))
+                if (write(started.get(), with(started.get().runs(), unrecorded, JobRuns.sameAttemptAs(run)))
                         .isEmpty()) {
                     return false;
                 }
@@ -312,18 +313,18 @@ final class JobRunner implements CandidacyBuilder.Task {
             }
             if (isCutShort) {
                 // Work that is interrupted often returns normally, so a return does not show that it is complete.
-                session.warn(
-                        "The run of the job at " + path + " for " + run.due()
-                                + " counts as abandoned, because this instance stopped or lost the leadership before it ended.");
+                session.warn("The run of the job at " + path + " for " + run.due()
+                        + " counts as abandoned, because this instance stopped or lost the leadership before"
+                        + " it ended.");
                 Thread.currentThread().interrupt(); // the next write must not block
-                return run.ended(JobRun.Outcome.LEFT, Duration.ZERO);
+                return JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO);
             }
             if (failure != null) {
                 session.warn("A run of the job at " + path + " failed: " + failure);
             }
             return exitCode.isPresent()
-                    ? run.exited(exitCode.getAsInt(), took)
-                    : run.ended(failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
+                    ? JobRuns.exited(run, exitCode.getAsInt(), took)
+                    : JobRuns.ended(run, failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
         }
 
         /** Keeps trying in the background. Waits briefly, so that the next leader usually finds the report when it starts. */

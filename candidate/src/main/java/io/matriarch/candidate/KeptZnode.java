@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An ephemeral znode at a fixed path that is recreated after a session expiry or a deletion. If another session owns the path, this one
  * waits until that znode is gone. Thread-safe.
  */
-public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
+public final class KeptZnode implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ElectionSession session;

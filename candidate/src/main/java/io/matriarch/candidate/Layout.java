@@ -1,8 +1,5 @@
 package io.matriarch.candidate;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
 /**
  * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). All candidates under one
  * path must use the same layout. In every layout, the sequence number decides the order. Locks have a {@link LockLayout}.
@@ -35,11 +32,6 @@ public enum Layout {
     /** A member of a group. */
     MEMBER(ZnodeNaming.MEMBER);
 
-    /** The highest priority that a name can encode. */
-    static final int MAX_PRIORITY = 9999;
-
-    private static final Pattern PRIORITY = Pattern.compile("-p(\\d{1,4})(?=-|__)");
-
     private final ZnodeNaming naming;
 
     Layout(ZnodeNaming naming) {
@@ -48,12 +40,6 @@ public enum Layout {
 
     ZnodeNaming naming() {
         return naming;
-    }
-
-    /** The priority encoded in {@code name}, or 0. */
-    static int priorityOf(String name) {
-        Matcher matcher = PRIORITY.matcher(name);
-        return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     }
 
     /** Returns whether {@code name} belongs to this layout. */

@@ -121,7 +121,7 @@ final class Lease implements Leadership {
     /** A Mesos name can repeat after its parent was deleted or restored, so it proves nothing once another candidate may lead. */
     @Override
     public Op guard() {
-        boolean mayBeReused = ZnodeNaming.MESOS.isNameOf(path.substring(path.lastIndexOf('/') + 1))
+        boolean mayBeReused = ZnodeNaming.MESOS.isNameOf(ZnodePaths.nameOf(path))
                 && timeToStop().isZero();
         // An ephemeral znode has no children, so the first check always fails.
         return mayBeReused ? Op.check(path + "/ended", -1) : Op.check(path, -1);

@@ -62,7 +62,7 @@ final class LeaseRenewals {
     }
 
     private static void answered(List<Renewal> batch, Code code) {
-        if (code == Code.OK || BlockingRequests.isUnanswered(code) || batch.size() == 1) {
+        if (code == Code.OK || ResultCodes.isUnanswered(code) || batch.size() == 1) {
             for (Renewal renewal : batch) {
                 renewal.then.accept(code);
             }

@@ -50,6 +50,15 @@ final class Limits {
         return path;
     }
 
+    /** Returns the path. Throws IllegalArgumentException if it is invalid or the root. */
+    static String recipePath(String path) {
+        if (path(path).equals("/")) {
+            throw new IllegalArgumentException(
+                    "the path cannot be /: use a path of its own, such as /elections/billing");
+        }
+        return path;
+    }
+
     /** Returns a copy of the content if it fits into a request with {@code pathBytes} of paths. Throws IllegalArgumentException otherwise. */
     static byte[] content(byte[] content, int pathBytes) {
         Objects.requireNonNull(content, "content");

@@ -119,7 +119,7 @@ final class OwnZnode {
     void created(Code code, @Nullable String path, long sessionId) {
         isCreateUncertain = code == Code.CONNECTIONLOSS || code == Code.OPERATIONTIMEOUT;
         if (code == Code.OK && path != null) {
-            entered(nameOf(path), sessionId);
+            entered(ZnodePaths.nameOf(path), sessionId);
         }
     }
 
@@ -140,7 +140,7 @@ final class OwnZnode {
     void found(@Nullable String path, long sessionId) {
         isCreateUncertain = false;
         if (path != null) {
-            entered(nameOf(path), sessionId);
+            entered(ZnodePaths.nameOf(path), sessionId);
         }
     }
 
@@ -159,10 +159,6 @@ final class OwnZnode {
         return known != null && contenders.contains(known) ? known : null;
     }
 
-    private static String nameOf(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
-
     private void entered(String own, long sessionId) {
         if (own.equals(name)) {
             return;
@@ -173,9 +169,9 @@ final class OwnZnode {
         if (!isSequenceWarned && Math.abs(sequence) > SequenceNumber.WARNING) {
             isSequenceWarned = true;
             outbox.notifyListener(
-                    CandidacyEvent.Warning.of(
-                            settings.parent() + " has reached the sequence number " + sequence
-                                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
+                    CandidacyEvent.Warning.of(settings.parent() + " has reached the sequence number " + sequence
+                            + " (other libraries fail at 2147483647); delete and recreate the path during"
+                            + " maintenance"));
         }
     }
 

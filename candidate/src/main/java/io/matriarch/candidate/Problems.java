@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** The current {@link Problem problems} of one session and its recipes. Thread-safe. */
-final class Problems implements SessionKeeper.Follower {
+final class Problems implements SessionListener {
     /** A failed operation is retried far more often, so a failure that is not reported again for this long has ended. */
     private static final long FAILURE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** Servers reject credentials only after they have accepted the connection. */

@@ -20,6 +20,11 @@ final class ResultCodes {
         return code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
     }
 
+    /** Whether the request got no reply, and may or may not have been applied. */
+    static boolean isUnanswered(Code code) {
+        return isLoss(code) || code == Code.OPERATIONTIMEOUT || code == Code.SESSIONMOVED;
+    }
+
     /** Whether a retry can succeed only after an operator has changed something, such as an ACL. */
     static boolean isRefusal(Code code) {
         return code == Code.NOCHILDRENFOREPHEMERALS
@@ -44,8 +49,8 @@ final class ResultCodes {
     /** Describes an error for a message, including the code's name for searching. */
     static String text(Code code) {
         if (code == LIST_TOO_LARGE) {
-            return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them over several parents,"
-                    + " or start this JVM with a larger -Djute.maxbuffer";
+            return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them"
+                    + " over several parents, or start this JVM with a larger -Djute.maxbuffer";
         }
         return switch (code) {
             case NOAUTH -> "no permission (NOAUTH)";

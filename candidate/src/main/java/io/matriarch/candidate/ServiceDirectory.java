@@ -81,7 +81,7 @@ public final class ServiceDirectory {
         TreeMap<String, ServiceInstance> known = new TreeMap<>();
         boolean[] isComplete = {false};
         return session.watchTree(root, event -> {
-            boolean isOfInstance = event.path().lastIndexOf('/') == root.length();
+            boolean isOfInstance = ZnodePaths.parentOf(event.path()).equals(root);
             if (event instanceof TreeEvent.Complete) {
                 isComplete[0] = true;
             } else if (!isOfInstance) {

@@ -19,7 +19,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains a session with the ensemble, and opens a new one after an expiry. Its state and all calls to {@link Follower followers} are
+ * Maintains a session with the ensemble, and opens a new one after an expiry. Its state and all calls to {@link SessionListener listeners} are
  * confined to one thread. Events from a client that has been replaced are dropped.
  */
 final class SessionKeeper {
@@ -31,51 +31,22 @@ final class SessionKeeper {
         ZooKeeper newClient(Watcher watcher) throws IOException;
     }
 
-    /** Work that precedes {@link Follower#connected} on each connection. */
+    /** Work that precedes {@link SessionListener#connected} on each connection. */
     interface Preparation {
         /** Runs {@code done} on the session's thread when it has finished. Until then, it is started again at growing intervals. */
         void prepare(ZooKeeper client, Runnable done);
-    }
-
-    /** Receives session events on the session's thread. */
-    interface Follower {
-        default void connected(long sessionId, int timeoutMillis) {}
-
-        default void disconnected() {}
-
-        default void expired() {}
-
-        /**
-         * Called when the owner starts to close the session. All leases are invalid from now on. The session is closed when the returned
-         * future completes.
-         */
-        default CompletableFuture<?> closing() {
-            return CompletableFuture.completedFuture(null);
-        }
-
-        /** Called when the session has been closed. If no server was reachable, it expires later. */
-        default void closed() {}
-
-        /** Called when a client cannot be created or no server is reachable. The session keeps retrying. */
-        default void openFailed(String what) {}
-
-        /** Called when the servers reject the client's credentials. The session keeps retrying. */
-        default void denied(String why) {}
-
-        /** Called with a message for the operator that concerns the whole session. */
-        default void warning(String what) {}
     }
 
     private final ClientFactory clients;
     private final SessionThread thread;
     private final UserThreads blockingExecutor;
     private final OutageReporter outage;
-    private final Set<Follower> followers = new LinkedHashSet<>();
+    private final Set<SessionListener> listeners = new LinkedHashSet<>();
 
     private final List<Preparation> preparations = new ArrayList<>();
     private final int requestedMillis;
 
-    private volatile @Nullable Session session;
+    private volatile @Nullable ClientSession session;
     /** False from a failed or lost connection until the next one is established. */
     private volatile boolean isReachable = true;
 
@@ -88,7 +59,7 @@ final class SessionKeeper {
     /**
      * Creates a keeper that has no session yet.
      *
-     * @param thread runs all followers
+     * @param thread runs all listeners
      * @param blockingExecutor runs tasks that may block
      * @param cause finds out why no server is reachable; may block
      * @param requestedMillis the session timeout that the clients request
@@ -111,21 +82,21 @@ final class SessionKeeper {
         preparations.add(preparation);
     }
 
-    /** Adds a follower. It is notified immediately if the session is connected or already closed. */
-    void follow(Follower follower) {
+    /** Adds a listener. It is notified immediately if the session is connected or already closed. */
+    void follow(SessionListener listener) {
         if (isOver) {
-            follower.closed();
+            listener.closed();
             return;
         }
-        followers.add(follower);
+        listeners.add(listener);
         if (isConnected) {
             ZooKeeper client = client();
-            follower.connected(client.getSessionId(), client.getSessionTimeout());
+            listener.connected(client.getSessionId(), client.getSessionTimeout());
         }
     }
 
-    void leave(Follower follower) {
-        followers.remove(follower);
+    void leave(SessionListener listener) {
+        listeners.remove(listener);
     }
 
     void open() {
@@ -133,7 +104,7 @@ final class SessionKeeper {
             return;
         }
         outage.begin();
-        Session opened = new Session();
+        ClientSession opened = new ClientSession();
         session = opened;
         // The factory and the host provider are user code, which may block or throw an Error.
         blockingExecutor.execute(() -> {
@@ -146,7 +117,7 @@ final class SessionKeeper {
         });
     }
 
-    private void openFailed(Session failed, Throwable e) {
+    private void openFailed(ClientSession failed, Throwable e) {
         if (session == failed) {
             session = null;
             tellTrouble("cannot create a client: " + e + "; retrying");
@@ -156,17 +127,17 @@ final class SessionKeeper {
 
     private void tellTrouble(String what) {
         isReachable &= isConnected;
-        tell(follower -> follower.openFailed(what));
+        tell(listener -> listener.openFailed(what));
     }
 
     void warn(String what) {
-        tell(follower -> follower.warning(what));
+        tell(listener -> listener.warning(what));
     }
 
-    private void tell(Consumer<Follower> event) {
-        for (Follower follower : List.copyOf(followers)) {
+    private void tell(Consumer<SessionListener> event) {
+        for (SessionListener listener : List.copyOf(listeners)) {
             try {
-                event.accept(follower);
+                event.accept(listener);
             } catch (RuntimeException e) {
                 // A defect in one recipe must not keep the event from the others.
                 blockingExecutor.execute(() -> UserThreads.reportUncaught(e));
@@ -181,23 +152,23 @@ final class SessionKeeper {
         end(then);
     }
 
-    /** Closes the session permanently. Notifies the followers first, because other candidates can lead as soon as it is closed. */
+    /** Closes the session permanently. Notifies the listeners first, because other candidates can lead as soon as it is closed. */
     void abandon(Runnable then) {
         isClosed = true;
         CompletableFuture<?>[] ready =
-                List.copyOf(followers).stream().map(Follower::closing).toArray(CompletableFuture<?>[]::new);
+                List.copyOf(listeners).stream().map(SessionListener::closing).toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> unused = CompletableFuture.allOf(ready)
                 .thenRun(() -> thread.run(() -> close(() -> {
                     isOver = true;
-                    tell(Follower::closed);
+                    tell(SessionListener::closed);
                     then.run();
                 })));
     }
 
-    /** Reports an expiry to the followers, closes the session and opens a new one. */
+    /** Reports an expiry to the listeners, closes the session and opens a new one. */
     void renew() {
         isConnected = false;
-        tell(Follower::expired);
+        tell(SessionListener::expired);
         end(() -> {});
         open();
     }
@@ -207,7 +178,7 @@ final class SessionKeeper {
      * was established.
      */
     private void end(Runnable then) {
-        Session ending = session;
+        ClientSession ending = session;
         ZooKeeper client = present();
         session = null;
         isConnected = false;
@@ -240,7 +211,7 @@ final class SessionKeeper {
         return present() != null;
     }
 
-    /** Whether the followers' last event was {@link Follower#connected}. */
+    /** Whether the listeners' last event was {@link SessionListener#connected}. */
     boolean isConnected() {
         return isConnected;
     }
@@ -253,7 +224,7 @@ final class SessionKeeper {
     /** The client, or null between sessions. Any thread may call this. */
     @Nullable
     ZooKeeper present() {
-        Session current = session;
+        ClientSession current = session;
         return current == null || !current.client.isDone() || current.client.isCompletedExceptionally()
                 ? null
                 : current.client.join();
@@ -289,7 +260,7 @@ final class SessionKeeper {
     }
 
     /** One client and its connection events. */
-    private final class Session implements Watcher {
+    private final class ClientSession implements Watcher {
         /** Completes when the client's constructor has returned, which may be after its first event. */
         final CompletableFuture<ZooKeeper> client = new CompletableFuture<>();
 
@@ -388,7 +359,7 @@ final class SessionKeeper {
                 preparations.get(index).prepare(connected, () -> prepareFrom(index + 1, number));
             } else {
                 isConnected = true;
-                tell(follower -> follower.connected(connected.getSessionId(), grantedMillis));
+                tell(listener -> listener.connected(connected.getSessionId(), grantedMillis));
             }
         }
 
@@ -408,7 +379,7 @@ final class SessionKeeper {
             if (grantedMillis > 0 && giveUp == null && !isClosed) {
                 giveUp = thread.after(TimeUnit.MILLISECONDS.toNanos(grantedMillis), SessionKeeper.this::renew);
             }
-            tell(Follower::disconnected);
+            tell(SessionListener::disconnected);
         }
 
         void cancelGiveUp() {
@@ -426,10 +397,10 @@ final class SessionKeeper {
             isDown = true;
             connection++;
             String obstacle = ClientSettings.loginObstacle(client().getClientConfig());
-            tell(follower ->
-                    follower.denied(obstacle == null ? "the servers rejected the client's credentials" : obstacle));
+            tell(listener ->
+                    listener.denied(obstacle == null ? "the servers rejected the client's credentials" : obstacle));
             isConnected = false;
-            tell(Follower::disconnected);
+            tell(SessionListener::disconnected);
             thread.later(RETRY_NANOS, () -> {
                 if (session == this) {
                     renew();

@@ -37,7 +37,7 @@ final class TreeModel {
 
     /** Whether the znode is the root or its parent is known. Otherwise it is found later, when its parent is listed. */
     boolean isAttached(String path) {
-        return path.equals(root) || known.containsKey(path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+        return path.equals(root) || known.containsKey(ZnodePaths.parentOf(path));
     }
 
     boolean contains(String path) {
@@ -71,7 +71,7 @@ final class TreeModel {
         if (!known.containsKey(path)) {
             return;
         }
-        String prefix = childPrefix(path);
+        String prefix = ZnodePaths.childPrefix(path);
         // '0' is the character after '/'.
         NavigableMap<String, Version> below =
                 known.subMap(prefix, false, prefix.substring(0, prefix.length() - 1) + '0', false);
@@ -86,12 +86,8 @@ final class TreeModel {
         known.entrySet().stream()
                 .filter(entry -> entry.getValue().scan != scan)
                 .map(Map.Entry::getKey)
-                .filter(path -> unlisted.stream().noneMatch(parent -> path.startsWith(childPrefix(parent))))
+                .filter(path -> unlisted.stream().noneMatch(parent -> path.startsWith(ZnodePaths.childPrefix(parent))))
                 .toList()
                 .forEach(this::remove);
-    }
-
-    static String childPrefix(String path) {
-        return path.equals("/") ? path : path + "/";
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A znode that this client may not read is left out together with its descendants; see {@link #unreadable()}. The public methods are
  * thread-safe, and all other state belongs to the session's thread.
  */
-public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
+public final class TreeWatch implements AutoCloseable, SessionListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** No watch reports a changed ACL, so znodes that could not be read are polled. */
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -278,7 +278,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                                 return;
                             }
                             names.stream()
-                                    .map(name -> TreeModel.childPrefix(path) + name)
+                                    .map(name -> ZnodePaths.childPrefix(path) + name)
                                     .filter(child -> !(skipsKnown && model.contains(child)))
                                     .forEach(this::scan);
                             settled();

@@ -6,7 +6,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Routes a session's warnings and permission errors to the user's listeners. */
-final class WarningRouter implements SessionKeeper.Follower {
+final class WarningRouter implements SessionListener {
     private final WarningLimiter troubles;
     private final @Nullable WarningLimiter denials;
 

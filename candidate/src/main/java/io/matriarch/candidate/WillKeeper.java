@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Leaves a last will with a {@link Witness} for each new ZooKeeper session. Retries until the preferred witness holds the will, because
  * the host's service may start late or restart. Without a witness, the session of a dead process expires after its timeout.
  */
-final class WillKeeper implements SessionKeeper.Follower {
+final class WillKeeper implements SessionListener {
     private static final long FIRST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Each attempt may start a process, and most hosts without a witness never get one. */

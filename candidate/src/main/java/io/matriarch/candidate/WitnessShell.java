@@ -83,9 +83,9 @@ final class WitnessShell {
         return script("last-will.sh") + script("witness.sh");
     }
 
-    /** Loads a script resource and strips its comments. */
+    /** Loads a script and strips its comments. The scripts are next to {@link Witness}, where the elect command reads them too. */
     private static String script(String name) throws IOException {
-        try (InputStream in = WitnessShell.class.getResourceAsStream(name)) {
+        try (InputStream in = Witness.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException(name + " is missing from this program");
             }

@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,11 @@ enum ZnodeNaming {
         }
     }
 
+    /** The highest priority that a name can encode. */
+    static final int MAX_PRIORITY = 9999;
+
+    private static final Pattern PRIORITY = Pattern.compile("-p(\\d{1,4})(?=-|__)");
+
     private final Family family;
     private final String start;
     private final @Nullable String label;
@@ -83,6 +90,12 @@ enum ZnodeNaming {
         }
         String unique = family == Family.KAZOO ? id.toString().replace("-", "") : id.toString();
         return start + unique + (priority == 0 ? "" : String.format(Locale.ROOT, "-p%d", priority)) + label;
+    }
+
+    /** The priority encoded in {@code name}, or 0. */
+    static int priorityOf(String name) {
+        Matcher matcher = PRIORITY.matcher(name);
+        return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     }
 
     boolean isNameOf(String name) {

@@ -23,7 +23,7 @@ class CampaignLeavingTest extends CampaignSteps {
     @Test
     void closedOnASharedSessionWhileACreateIsUncertain_looksForTheZnodeFirst() {
         Campaign shared = campaign(new CampaignSettings(
-                "/race", Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
+                "/race", ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(shared, new CampaignEvent.Listed(generation, Code.OK, List.of()));
         step(shared, new CampaignEvent.NodeCreated(generation, Code.CONNECTIONLOSS, null));
@@ -39,7 +39,7 @@ class CampaignLeavingTest extends CampaignSteps {
     @Test
     void closedBeforeAnythingWasCreated_endsAtOnce_alsoWhereItMayNotList() {
         Campaign shared = campaign(new CampaignSettings(
-                "/race", Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
+                "/race", ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(shared, new CampaignEvent.Listed(generation, Code.NOAUTH, List.of()));
         assertThat(step(shared, new CampaignEvent.CloseRequested()))
@@ -117,7 +117,7 @@ class CampaignLeavingTest extends CampaignSteps {
         assertThat(lease.isCurrent()).isTrue();
 
         Campaign preemptible = campaign(new CampaignSettings(
-                "/race", Layout.MATRIARCH, 1, true, CampaignGoal.LEAD, true, CampaignSettings.ALL));
+                "/race", ZnodeNaming.CANDIDATE, 1, true, CampaignGoal.LEAD, true, CampaignSettings.ALL));
         String own = "_c_00000000-0000-0000-0000-000000000002-p1-candidate-0000000003";
         step(preemptible, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(preemptible, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));
@@ -135,7 +135,7 @@ class CampaignLeavingTest extends CampaignSteps {
     @Test
     void campaignForOneLeadership_endsWithIt() {
         Campaign once = campaign(new CampaignSettings(
-                "/race", Layout.WRITE, 0, false, CampaignGoal.LEAD_ONCE, false, CampaignSettings.ALL));
+                "/race", ZnodeNaming.WRITE, 0, false, CampaignGoal.LEAD_ONCE, false, CampaignSettings.ALL));
         String own = "_c_00000000-0000-0000-0000-000000000002-write-0000000003";
         step(once, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(once, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));

@@ -185,8 +185,8 @@ class CampaignTest extends CampaignSteps {
 
     @Test
     void lostCreateReplyOfANameThatAllShare_isAskedForByItsSession() {
-        Campaign mesos = campaign(
-                new CampaignSettings("/mesos", Layout.MESOS, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL));
+        Campaign mesos = campaign(new CampaignSettings(
+                "/mesos", ZnodeNaming.MESOS, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL));
         step(mesos, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(mesos, new CampaignEvent.Listed(generation, Code.OK, List.of("json.info_0000000001")));
         step(mesos, new CampaignEvent.NodeCreated(generation, Code.CONNECTIONLOSS, null));

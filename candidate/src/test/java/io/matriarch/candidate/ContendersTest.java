@@ -55,10 +55,10 @@ class ContendersTest {
         UUID id = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
         for (Layout layout : Layout.values()) {
             if (layout.naming().isProtected()) {
-                assertThat(Layout.priorityOf(layout.naming().prefix(id, 42) + "0000000001"))
+                assertThat(ZnodeNaming.priorityOf(layout.naming().prefix(id, 42) + "0000000001"))
                         .as("%s", layout)
                         .isEqualTo(42);
-                assertThat(Layout.priorityOf(layout.naming().prefix(id, 0) + "0000000001"))
+                assertThat(ZnodeNaming.priorityOf(layout.naming().prefix(id, 0) + "0000000001"))
                         .as("%s", layout)
                         .isZero();
                 assertThat(layout.isNameOf(layout.naming().prefix(id, 42) + "0000000001"))

@@ -174,7 +174,7 @@ final class ElectionWorld {
             return new Campaign(
                     new CampaignSettings(
                             "/race",
-                            Layout.MATRIARCH,
+                            ZnodeNaming.CANDIDATE,
                             isMakingWay ? number : 0,
                             number == 1,
                             CampaignGoal.LEAD,

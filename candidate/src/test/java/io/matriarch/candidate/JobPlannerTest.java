@@ -97,8 +97,8 @@ class JobPlannerTest {
 
     @Test
     void runThatNeverStarted_isDueAgain_evenAfterLaterRuns() {
-        JobRun notStarted = JobRun.parse(JobRun.textOf(
-                        List.of(run(100, 0, JobRun.Outcome.RUNNING).notStarted())))
+        JobRun notStarted = JobRuns.parse(
+                        JobRuns.textOf(List.of(JobRuns.notStarted(run(100, 0, JobRun.Outcome.RUNNING)))))
                 .get(0);
         assertThat(next(planner(RECENT, 0), 115, notStarted, run(110, 0, JobRun.Outcome.DONE)))
                 .isEqualTo(100);

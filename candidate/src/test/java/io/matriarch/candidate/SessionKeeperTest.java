@@ -22,7 +22,7 @@ class SessionKeeperTest {
                 () -> "",
                 10_000);
         CompletableFuture<Void> told = new CompletableFuture<>();
-        thread.run(() -> keeper.abandon(() -> keeper.follow(new SessionKeeper.Follower() {
+        thread.run(() -> keeper.abandon(() -> keeper.follow(new SessionListener() {
             @Override
             public void closed() {
                 told.complete(null);
