@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Blocking requests for user threads. Each request is sent again after a connection loss or a session expiry until it is answered.
  *
- * <p>Every method throws IllegalStateException if the {@link ElectionSession} is closed, and a KeeperException with the code
+ * <p>Every method throws IllegalStateException if the session is closed, and a KeeperException with the code
  * REQUESTTIMEOUT when the time limit is over. After a timeout or an interrupt, a write may still be applied.
  */
 final class BlockingRequests {
     private static final long PAUSE_MILLIS = 100;
     private static final long CLIENT_POLL_MILLIS = 10;
 
-    private final ElectionSession session;
+    private final Session session;
     private final TimeLimit limit;
     private final @Nullable ZooKeeper pinned;
 
@@ -72,11 +72,11 @@ final class BlockingRequests {
         }
     }
 
-    BlockingRequests(ElectionSession session) {
+    BlockingRequests(Session session) {
         this(session, TimeLimit.none(session), null);
     }
 
-    private BlockingRequests(ElectionSession session, TimeLimit limit, @Nullable ZooKeeper pinned) {
+    private BlockingRequests(Session session, TimeLimit limit, @Nullable ZooKeeper pinned) {
         this.session = session;
         this.limit = limit;
         this.pinned = pinned;

@@ -22,7 +22,8 @@ final class CampaignClient {
     private final ContentPublisher content;
     private final List<ACL> acl;
     private final Consumer<CampaignEvent> events;
-    private final SessionServices services;
+    private final ChildLists childLists;
+    private final LeaseRenewals renewals;
     private final WatchScope watches;
     private String watchedOwn = "";
     private String watchedPredecessor = "";
@@ -30,14 +31,15 @@ final class CampaignClient {
     private boolean isWaiting;
 
     CampaignClient(
-            ElectionSession session,
+            Session session,
             String parent,
             ContentPublisher content,
             List<ACL> acl,
             Consumer<CampaignEvent> events,
             Runnable recheck) {
         this.keeper = session.keeper();
-        this.services = session.services();
+        this.childLists = session.services().childLists();
+        this.renewals = LeaseRenewals.of(session);
         this.parent = parent;
         this.content = content;
         this.acl = acl;
@@ -115,16 +117,15 @@ final class CampaignClient {
         isWaiting = false;
         ZooKeeper client = keeper.client();
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
-        services.childLists()
-                .listCandidates(
+        childLists.listCandidates(
+                client,
+                parent,
+                (code, names) -> tell(
                         client,
-                        parent,
-                        (code, names) -> tell(
-                                client,
-                                new CampaignEvent.Listed(
-                                        effect.generation(),
-                                        code == Code.OK ? ResultCodes.codeOf(synced.get()) : code,
-                                        names)));
+                        new CampaignEvent.Listed(
+                                effect.generation(),
+                                code == Code.OK ? ResultCodes.codeOf(synced.get()) : code,
+                                names)));
     }
 
     /** Sends a sync. The next request's reply arrives after this one, and must be discarded if the sync failed. */
@@ -167,11 +168,8 @@ final class CampaignClient {
 
     void confirm(CampaignEffect.Confirm effect) {
         ZooKeeper client = keeper.client();
-        services.renewals()
-                .confirm(
-                        client,
-                        effect.path(),
-                        code -> tell(client, new CampaignEvent.Confirmed(effect.generation(), code)));
+        renewals.confirm(
+                client, effect.path(), code -> tell(client, new CampaignEvent.Confirmed(effect.generation(), code)));
     }
 
     void withdraw(CampaignEffect.Withdraw effect) {

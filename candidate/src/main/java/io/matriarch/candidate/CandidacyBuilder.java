@@ -1,14 +1,11 @@
 package io.matriarch.candidate;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -19,23 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class CandidacyBuilder {
     private final ElectionSession.@Nullable Builder ownSession;
     private final @Nullable ElectionSession sharedSession;
-    private final String path;
-    private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
-    private boolean isPathPrivate;
-    private int priority;
-    private boolean isPreemptible;
-    private CampaignGoal aim = CampaignGoal.LEAD;
-    private Predicate<String> blocks = CampaignSettings.ALL;
-    private byte[] content = new byte[0];
-    private @Nullable List<ACL> acl;
-    private @Nullable Consumer<CandidacyEvent> listener;
-    private Consumer<Leadership> overrun = leadership -> {};
-    private @Nullable Executor executor;
-    private @Nullable Task task;
-    private @Nullable BooleanSupplier health;
-    private Duration healthInterval = Duration.ZERO;
-    /** Null for the default. */
-    private @Nullable Duration healthTimeout;
+    private final CandidateOptions options;
 
     /** The work of a leader; see {@link #whileLeading}. */
     @FunctionalInterface
@@ -48,7 +29,7 @@ public final class CandidacyBuilder {
             ElectionSession.@Nullable Builder ownSession, @Nullable ElectionSession sharedSession, String path) {
         this.ownSession = ownSession;
         this.sharedSession = sharedSession;
-        this.path = Limits.recipePath(path);
+        this.options = new CandidateOptions(path);
     }
 
     /** Sets the requested session timeout. The default is 10 seconds, and the servers may grant another value. Not for a shared session. */
@@ -112,7 +93,8 @@ public final class CandidacyBuilder {
 
     /** Sets the content of the candidate's znode as UTF-8 text, often {@code host:port}. The default is empty. */
     public CandidacyBuilder content(String text) {
-        return content(text.getBytes(StandardCharsets.UTF_8));
+        options.content(text);
+        return this;
     }
 
     /**
@@ -121,7 +103,7 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the content does not fit into a request of this JVM's {@code jute.maxbuffer} (1 MB by default)
      */
     public CandidacyBuilder content(byte[] bytes) {
-        content = Limits.content(bytes, Limits.bytes(path));
+        options.content(bytes);
         return this;
     }
 
@@ -132,28 +114,14 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the list is empty
      */
     public CandidacyBuilder acl(List<ACL> entries) {
-        acl = ClientSettings.checked(entries);
+        options.acl(entries);
         return this;
     }
 
     /** Sets the naming scheme of the candidates' znodes. The default is {@link Layout#MATRIARCH}. */
     public CandidacyBuilder layout(Layout names) {
-        return naming(Objects.requireNonNull(names, "names").naming());
-    }
-
-    CandidacyBuilder naming(ZnodeNaming value) {
-        naming = value;
+        options.naming(Objects.requireNonNull(names, "names").naming());
         return this;
-    }
-
-    /** Turns off the check for {@link ForeignZnodes}, because the path belongs to a recipe that no other library has. */
-    CandidacyBuilder privatePath() {
-        isPathPrivate = true;
-        return this;
-    }
-
-    boolean isPathPrivate() {
-        return isPathPrivate;
     }
 
     /**
@@ -163,23 +131,13 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the value is out of range
      */
     public CandidacyBuilder priority(int value) {
-        if (value < 0 || value > ZnodeNaming.MAX_PRIORITY) {
-            throw new IllegalArgumentException(
-                    "the priority must be 0 to " + ZnodeNaming.MAX_PRIORITY + ", not " + value);
-        }
-        priority = value;
+        options.priority(value);
         return this;
     }
 
     /** Sets whether a leader steps down when a candidate with a higher priority joins. The default is false. */
     public CandidacyBuilder preemptible(boolean value) {
-        isPreemptible = value;
-        return this;
-    }
-
-    CandidacyBuilder aim(CampaignGoal value, Predicate<String> blockingNames) {
-        aim = value;
-        blocks = blockingNames;
+        options.preemptible(value);
         return this;
     }
 
@@ -189,8 +147,7 @@ public final class CandidacyBuilder {
      * CandidacyEvent.Leading}, the candidate resigns.
      */
     public CandidacyBuilder listener(Consumer<CandidacyEvent> listener) {
-
-        this.listener = Objects.requireNonNull(listener, "listener");
+        options.listener(listener);
         return this;
     }
 
@@ -203,7 +160,7 @@ public final class CandidacyBuilder {
      * for as long as the session lives. That is logged, and {@link #overrun} is called.
      */
     public CandidacyBuilder whileLeading(Task work) {
-        task = Objects.requireNonNull(work, "work");
+        options.whileLeading(work);
         return this;
     }
 
@@ -213,9 +170,7 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the interval is not positive
      */
     public CandidacyBuilder healthy(BooleanSupplier check, Duration interval) {
-        healthInterval = positive(interval, "interval");
-        health = Objects.requireNonNull(check, "check");
-        healthTimeout = null;
+        options.healthy(check, interval);
         return this;
     }
 
@@ -227,16 +182,8 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the interval or the timeout is not positive
      */
     public CandidacyBuilder healthy(BooleanSupplier check, Duration interval, Duration timeout) {
-        healthy(check, interval);
-        healthTimeout = positive(timeout, "timeout");
+        options.healthy(check, interval, timeout);
         return this;
-    }
-
-    private static Duration positive(Duration time, String name) {
-        if (Objects.requireNonNull(time, name).isNegative() || time.isZero()) {
-            throw new IllegalArgumentException("the " + name + " of a health check must be positive, not " + time);
-        }
-        return time;
     }
 
     /**
@@ -245,7 +192,7 @@ public final class CandidacyBuilder {
      * process. Runs on a thread of its own.
      */
     public CandidacyBuilder overrun(Consumer<Leadership> callback) {
-        this.overrun = Objects.requireNonNull(callback, "callback");
+        options.overrun(callback);
         return this;
     }
 
@@ -254,46 +201,8 @@ public final class CandidacyBuilder {
      * rejects, or does not start within a quarter of the session timeout.
      */
     public CandidacyBuilder executor(Executor executor) {
-        this.executor = executor;
+        options.executor(executor);
         return this;
-    }
-
-    @Nullable
-    Consumer<CandidacyEvent> listener() {
-        return listener;
-    }
-
-    @Nullable
-    Task task() {
-        return task;
-    }
-
-    Consumer<Leadership> overrun() {
-        return overrun;
-    }
-
-    @Nullable
-    Executor executor() {
-        return executor;
-    }
-
-    String path() {
-        return path;
-    }
-
-    byte[] content() {
-        return content;
-    }
-
-    /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
-    CampaignClient port(
-            ElectionSession session, ContentPublisher publication, Consumer<CampaignEvent> events, Runnable recheck) {
-        List<ACL> own = acl;
-        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events, recheck);
-    }
-
-    CampaignSettings settings(ElectionSession session, boolean isSessionOwn) {
-        return new CampaignSettings(path, naming, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
     }
 
     /**
@@ -303,26 +212,14 @@ public final class CandidacyBuilder {
      * @throws IllegalStateException if the shared session is closed
      */
     public Candidacy start() {
-        if (priority != 0 && !naming.isProtected()) {
-            throw new IllegalArgumentException("the layout " + naming + " does not support a priority");
+        options.validate();
+        if (sharedSession != null) {
+            return new Candidacy(sharedSession, options.start(sharedSession.delegate()));
         }
-        ElectionSession shared = sharedSession;
-        boolean isSessionOwn = shared == null;
-        if (isSessionOwn && listener != null) {
+        if (options.hasListener()) {
             own("session").onWarning(what -> {}); // the listener receives these warnings
         }
-        ElectionSession session = shared == null ? own("session").start() : shared;
-        Candidacy candidacy = new Candidacy(this, session, isSessionOwn);
-
-        BooleanSupplier check = health;
-        if (check != null) {
-            Duration usual =
-                    Collections.max(List.of(healthInterval, Duration.ofMillis(session.requestedTimeoutMillis())));
-            new HealthWatch(session, candidacy, check, healthInterval, healthTimeout == null ? usual : healthTimeout)
-                    .start();
-        }
-        candidacy.start();
-        FailoverWarmUp.begin(session);
-        return candidacy;
+        ElectionSession session = own("session").start();
+        return new Candidacy(session, options.startDedicated(session.delegate()));
     }
 }

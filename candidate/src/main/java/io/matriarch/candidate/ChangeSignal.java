@@ -9,7 +9,7 @@ final class ChangeSignal implements AutoCloseable {
     private final long recheckNanos;
     private long recheckAtNanos;
 
-    ChangeSignal(ElectionSession session) {
+    ChangeSignal(Session session) {
         recheckNanos = session.services().rechecks().intervalNanos();
         recheckAtNanos = System.nanoTime() + recheckNanos;
         scope = new WatchScope(session.services().watches(), (client, path) -> changes.release(), changes::release);

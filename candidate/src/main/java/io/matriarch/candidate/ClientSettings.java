@@ -16,7 +16,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** The settings and credentials from which an {@link ElectionSession} creates a ZooKeeper client for each session. */
+/** The settings and credentials from which a session creates a ZooKeeper client for each session. */
 final class ClientSettings {
     private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
 

@@ -2,11 +2,9 @@ package io.matriarch.candidate;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.List;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -42,7 +40,8 @@ final class ConnectString {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "'" + connectString
-                            + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
+                            + "' is not a valid connect string; expected host:port,host:port, or"
+                            + " host:port,host:port/path: "
                             + e.getMessage(),
                     e);
         }
@@ -50,15 +49,6 @@ final class ConnectString {
 
     boolean isEmpty() {
         return addresses.isEmpty();
-    }
-
-    /** The local host name, for messages. */
-    static String ownHost() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "an unnamed host";
-        }
     }
 
     List<InetSocketAddress> addresses() {
@@ -84,16 +74,18 @@ final class ConnectString {
         }
         try (Socket socket = new Socket()) {
             socket.connect(resolved, TIMEOUT_MILLIS);
-            if (TlsSocket.isWanted(settings)) {
+            if (TlsHandshake.isWanted(settings)) {
                 // Compat: ZooKeeper's client checks the certificate against the name that an IP address resolves to.
-                String why = TlsSocket.whyNot(socket, resolved.getHostName(), settings);
+                String why = TlsHandshake.whyNot(socket, resolved.getHostName(), settings);
                 return address
                         + (why == null
-                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)"
+                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old"
+                                        + " leases after a restore?)"
                                 : ": " + why);
             }
             return address
-                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore? is TLS on one side only?)";
+                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old"
+                    + " leases after a restore? is TLS on one side only?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {

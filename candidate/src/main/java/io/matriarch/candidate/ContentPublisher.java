@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the content of a candidate's znode up to date. Used on the session's thread. */
 final class ContentPublisher implements SessionListener {
-    private final ElectionSession session;
+    private final Session session;
     private byte[] content;
     /** The content with which the znode was created or last written. */
     private byte[] written;
@@ -14,7 +14,7 @@ final class ContentPublisher implements SessionListener {
     private @Nullable String path;
     private boolean isInFlight;
 
-    ContentPublisher(ElectionSession session, byte[] content) {
+    ContentPublisher(Session session, byte[] content) {
         this.session = session;
         this.content = content;
         this.written = content;

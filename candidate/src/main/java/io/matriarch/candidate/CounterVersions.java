@@ -27,7 +27,12 @@ final class CounterVersions {
         }
     }
 
-    synchronized @Nullable Version of(String path) {
+    /** The instance that belongs to {@code session}. */
+    static CounterVersions of(Session session) {
+        return session.shared(CounterVersions.class, CounterVersions::new);
+    }
+
+    synchronized @Nullable Version latest(String path) {
         return latest.get(path);
     }
 

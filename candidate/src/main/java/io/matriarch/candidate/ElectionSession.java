@@ -6,14 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -35,34 +29,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Every method that takes a path throws IllegalArgumentException if it is invalid. Only {@link #watchTree} accepts the root.
  */
 public final class ElectionSession implements AutoCloseable {
-    private final SessionThread thread;
-    private final UserThreads userThreads;
-    private final SessionKeeper keeper;
-    private final int timeoutMillis;
-    private final String chroot;
-    private final WarningRouter warnings;
-    private final Problems problems;
-    private final DataLossGuard dataLoss;
+    private final ManagedSession session;
     private final WillKeeper will;
-    private final List<ACL> acl;
-    private final SessionServices services;
 
     private ElectionSession(Builder builder) {
         ClientSettings client = builder.client;
-        timeoutMillis = client.timeoutMillis();
-        thread = new SessionThread("election session " + client.connectString());
-        userThreads = new UserThreads("election listener " + client.connectString());
-        warnings = new WarningRouter(builder.onWarning, builder.denied, userThreads);
-        acl = builder.acl;
-        ConnectString servers = client.servers();
-        chroot = servers.chroot();
-        keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers), timeoutMillis);
-        services = SessionServices.of(keeper, thread, userThreads, client, builder.recheckInterval);
-        problems = new Problems(warnings);
-        dataLoss = new DataLossGuard(keeper, builder.mayRejoin, problems.newSessionSlot(), warnings::trouble);
-        keeper.prepareWith(dataLoss);
-        keeper.prepareWith(services.formerZnodes());
-        will = builder.witness.keeper(this, made -> client.willOf(made, servers.addresses()));
+        session = new ManagedSession(
+                client, builder.acl, builder.onWarning, builder.denied, builder.mayRejoin, builder.recheckInterval);
+        will = builder.witness.keeper(session, connected -> client.willOf(connected, session.addresses()));
+        session.start(will, will::close);
     }
 
     /**
@@ -76,7 +51,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns a builder for a candidacy in the election under {@code path}. */
     public CandidacyBuilder candidacy(String path) {
-        return Candidacy.on(this, path);
+        return new CandidacyBuilder(null, this, path);
     }
 
     /** Returns an exclusive lock. */
@@ -86,8 +61,12 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns an exclusive lock that also excludes the mutex of another library. */
     public DistributedLock lock(String path, LockLayout layout) {
-        return new DistributedLock(
-                this,
+        return new DistributedLock(exclusiveLock(path, layout));
+    }
+
+    private QueuedLock exclusiveLock(String path, LockLayout layout) {
+        return new QueuedLock(
+                session,
                 Limits.recipePath(path),
                 Objects.requireNonNull(layout, "layout").exclusive(),
                 false);
@@ -100,7 +79,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns a lock for many readers or one writer that is shared with the read-write lock of another library. */
     public ReadWriteLock readWriteLock(String path, LockLayout layout) {
-        return new ReadWriteLock(this, Limits.recipePath(path), Objects.requireNonNull(layout, "layout"));
+        return new ReadWriteLock(session, Limits.recipePath(path), Objects.requireNonNull(layout, "layout"));
     }
 
     /** Returns a set of locks that are acquired together or not at all. */
@@ -112,8 +91,12 @@ public final class ElectionSession implements AutoCloseable {
      * As {@link #multiLock(List)}, with the layout of another library. That library must acquire the locks in the order of their paths too.
      */
     public MultiLock multiLock(List<String> paths, LockLayout layout) {
-        return new MultiLock(
-                this, paths.stream().distinct().map(path -> lock(path, layout)).toList());
+        return new MultiLock(new OrderedLocks(
+                session,
+                paths.stream()
+                        .distinct()
+                        .map(path -> exclusiveLock(path, layout))
+                        .toList()));
     }
 
     /** Returns a semaphore with a fixed number of permits. */
@@ -127,17 +110,18 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalArgumentException for {@link LockLayout#KAZOO}
      */
     public Semaphore semaphore(String path, int permits, LockLayout layout) {
-        return new Semaphore(this, Limits.recipePath(path), permits, Objects.requireNonNull(layout, "layout"));
+        return new Semaphore(
+                new Permits(session, Limits.recipePath(path), permits, Objects.requireNonNull(layout, "layout")));
     }
 
     /** Returns a shared counter. */
     public Counter counter(String path) {
-        return new Counter(this, Limits.recipePath(path));
+        return new Counter(new SharedCounter(session, Limits.recipePath(path)));
     }
 
     /** Returns the group whose members are the children of {@code path}. */
     public Group group(String path) {
-        return new Group(this, Limits.recipePath(path));
+        return new Group(this, new GroupMembership(session, path));
     }
 
     /**
@@ -146,22 +130,22 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalArgumentException if the content does not fit into a request
      */
     public KeptZnode keep(String path, byte[] content) {
-        return KeptZnode.start(this, Limits.recipePath(path), content);
+        return new KeptZnode(ZnodeKeeper.start(session, Limits.recipePath(path), content));
     }
 
     /** Returns a work queue. */
     public WorkQueue queue(String path) {
-        return new WorkQueue(this, Limits.recipePath(path));
+        return new WorkQueue(new PersistentQueue(session, Limits.recipePath(path)));
     }
 
     /** Returns a service registry that is compatible with Curator's x-discovery. Requires jackson-databind. */
     public ServiceDirectory services(String path) {
-        return new ServiceDirectory(this, Limits.recipePath(path));
+        return new ServiceDirectory(new ServiceRegistry(session, Limits.recipePath(path)));
     }
 
     /** Returns one party of a barrier for {@code parties} processes. */
     public Barrier barrier(String path, int parties) {
-        return new Barrier(this, Limits.recipePath(path), parties);
+        return new Barrier(new BarrierParty(session, Limits.recipePath(path), parties));
     }
 
     /**
@@ -171,12 +155,13 @@ public final class ElectionSession implements AutoCloseable {
      * @param listener runs on its own thread, one call at a time
      */
     public ContentWatch watchContent(String path, Consumer<Optional<byte[]>> listener) {
-        return ContentWatch.start(this, Limits.recipePath(path), Objects.requireNonNull(listener, "listener"));
+        return new ContentWatch(
+                ContentCache.start(session, Limits.recipePath(path), Objects.requireNonNull(listener, "listener")));
     }
 
     /** Caches a subtree and reports each change. The listener runs on its own thread, one call at a time. */
     public TreeWatch watchTree(String path, Consumer<TreeEvent> listener) {
-        return TreeWatch.start(this, Limits.path(path), Objects.requireNonNull(listener, "listener"));
+        return new TreeWatch(TreeCache.start(session, Limits.path(path), Objects.requireNonNull(listener, "listener")));
     }
 
     /**
@@ -189,7 +174,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #share(String, Collection, Shares.Work)}, with options. */
     public Shares.Builder share(String path, Collection<String> parts) {
-        return new Shares.Builder(this, Limits.recipePath(path), parts);
+        return new Shares.Builder(session, Limits.recipePath(path), parts);
     }
 
     /** Takes part in a job that runs once for each scheduled time, on one instance. All instances must pass the same schedule. */
@@ -200,7 +185,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** As {@link #job(String, Schedule, ScheduledJob.Work)}, with options and with the fencing token for each run. */
     public ScheduledJob.Builder job(String path, Schedule schedule) {
-        return new ScheduledJob.Builder(this, Limits.recipePath(path), Objects.requireNonNull(schedule, "schedule"));
+        return new ScheduledJob.Builder(session, Limits.recipePath(path), Objects.requireNonNull(schedule, "schedule"));
     }
 
     /**
@@ -210,11 +195,7 @@ public final class ElectionSession implements AutoCloseable {
      * @throws IllegalStateException if the servers reject the request, the history is invalid or the session is closed
      */
     public List<JobRun> jobRuns(String path) throws InterruptedException {
-        try {
-            return new JobHistory(this, Limits.recipePath(path)).read(null).runs();
-        } catch (KeeperException e) {
-            throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
-        }
+        return JobInstance.runsOf(session, Limits.recipePath(path));
     }
 
     /** Returns a builder for a follower of the election under {@code path}. */
@@ -233,106 +214,7 @@ public final class ElectionSession implements AutoCloseable {
      * {@link #close()}. Does not block.
      */
     public List<Problem> problems() {
-        return isClosed() ? List.of() : problems.all();
-    }
-
-    /** The problems of the whole session and of one recipe. */
-    List<Problem> problems(List<Problems.Slot> own) {
-        return isClosed() ? List.of() : problems.affecting(own);
-    }
-
-    Problems.Slot newProblemSlot() {
-        return problems.newSlot();
-    }
-
-    DataLossGuard dataLoss() {
-        return dataLoss;
-    }
-
-    /** Throws IllegalStateException if the servers have lost data, so that the token may be lower than an earlier one. */
-    void requireRisingToken(long token) {
-        dataLoss.requireRising(token);
-    }
-
-    boolean isClosed() {
-        return thread.isShutdown();
-    }
-
-    SessionKeeper keeper() {
-        return keeper;
-    }
-
-    SessionServices services() {
-        return services;
-    }
-
-    /** Throws IllegalStateException if the session is closed. */
-    void requireOpen() {
-        if (isClosed()) {
-            throw new IllegalStateException("the ElectionSession is closed");
-        }
-    }
-
-    /** The threads for user code. */
-    UserThreads userThreads() {
-        return userThreads;
-    }
-
-    /** The requested session timeout. The servers may have granted another value. */
-    int requestedTimeoutMillis() {
-        return timeoutMillis;
-    }
-
-    /** The chroot of the connect string, or an empty string. */
-    String chroot() {
-        return chroot;
-    }
-
-    /** The default ACL of new znodes. */
-    List<ACL> acl() {
-        return acl;
-    }
-
-    WarningRouter warnings() {
-        return warnings;
-    }
-
-    /** Reports a warning to {@link Builder#onWarning}. */
-    void warn(String what) {
-        warnings.trouble(what);
-    }
-
-    boolean isThread() {
-        return thread.isCurrent();
-    }
-
-    /** Runs the task on the session's thread. Returns false, and drops the task, if the session is closed. */
-    boolean execute(Runnable task) {
-        return thread.run(task);
-    }
-
-    /** Registers a listener for session events. Throws IllegalStateException if the session is closed. */
-    void follow(SessionListener follower) {
-        if (!execute(() -> keeper.follow(follower))) {
-            requireOpen();
-        }
-    }
-
-    /** Runs the task on the session's thread after a delay, unless it is canceled or the session is closed first. */
-    @Nullable
-    ScheduledFuture<?> after(long nanos, Runnable task) {
-        return thread.after(nanos, task);
-    }
-
-    /** As {@link #after}, for a task that is never canceled. */
-    void later(long nanos, Runnable task) {
-        thread.later(nanos, task);
-    }
-
-    void shutdown() {
-        will.close();
-        thread.shutdown();
-        userThreads.release();
+        return session.isClosed() ? List.of() : session.problems().all();
     }
 
     /**
@@ -341,29 +223,11 @@ public final class ElectionSession implements AutoCloseable {
      */
     @Override
     public void close() {
-        CompletableFuture<Void> closed = new CompletableFuture<>();
-        boolean isOpen = execute(() -> keeper.abandon(() -> {
-            shutdown();
-            closed.complete(null);
-        }));
-        if (isOpen && !isThread() && !SerialExecutor.isAnyCurrent()) {
-            try {
-                closed.get(timeoutMillis, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (TimeoutException | ExecutionException e) {
-                // Closing continues in the background. At the latest, the session expires.
-            }
-        }
+        session.close();
     }
 
-    private void start(ClientSettings client) {
-        follow(problems);
-        follow(warnings);
-        follow(dataLoss);
-        follow(new DataLossProbe(keeper, thread, userThreads, client::newTemporaryClient, dataLoss));
-        follow(will);
-        execute(keeper::open);
+    ManagedSession delegate() {
+        return session;
     }
 
     /** A builder for an {@link ElectionSession}. Not thread-safe. */
@@ -374,7 +238,7 @@ public final class ElectionSession implements AutoCloseable {
         private final WitnessSelector witness = new WitnessSelector();
         private @Nullable Consumer<String> denied;
         private boolean mayRejoin;
-        private Duration recheckInterval = Rechecks.INTERVAL;
+        private Duration recheckInterval = ManagedSession.RECHECK_INTERVAL;
 
         private Builder(String connectString) {
             client = new ClientSettings(Objects.requireNonNull(connectString, "connectString"));
@@ -528,9 +392,7 @@ public final class ElectionSession implements AutoCloseable {
          */
         public ElectionSession start() {
             client.requireUsableLogin();
-            ElectionSession session = new ElectionSession(this);
-            session.start(client);
-            return session;
+            return new ElectionSession(this);
         }
     }
 }

@@ -32,7 +32,7 @@ final class FailoverWarmUp {
     private boolean isPredecessorThere = true;
 
     /** Schedules the warm-up on a user thread, unless this JVM has already done so. */
-    static void begin(ElectionSession session) {
+    static void begin(Session session) {
         if (HAS_BEGUN.compareAndSet(false, true)) {
             session.later(DELAY_NANOS, () -> session.userThreads().execute(() -> {
                 try {

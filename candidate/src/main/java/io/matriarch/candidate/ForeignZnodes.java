@@ -21,7 +21,7 @@ final class ForeignZnodes {
 
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}|\\d{10}$");
 
-    private final ElectionSession session;
+    private final Session session;
     private final String parent;
     private final ZnodeNaming own;
     private final Consumer<String> warnings;
@@ -29,7 +29,7 @@ final class ForeignZnodes {
     /** Null unless the candidate leads. */
     private @Nullable LeaderWatch watch;
 
-    ForeignZnodes(ElectionSession session, String parent, ZnodeNaming own, Consumer<String> warnings) {
+    ForeignZnodes(Session session, String parent, ZnodeNaming own, Consumer<String> warnings) {
         this.session = session;
         this.parent = parent;
         this.own = own;
@@ -61,8 +61,9 @@ final class ForeignZnodes {
         return ZnodeNaming.of(name)
                 .map(naming -> warning(parent, naming.family().description(), own.family()))
                 .orElse(parent + " holds znodes named " + VARIABLE.matcher(name).replaceAll("*")
-                        + ", which count as candidates because they end in a sequence number. If they belong to another library, the two may"
-                        + " not exclude each other. Otherwise use a path without other children");
+                        + ", which count as candidates because they end in a sequence number. If they belong to"
+                        + " another library, the two may not exclude each other. Otherwise use a path without other"
+                        + " children");
     }
 
     static String warning(String path, String library, ZnodeNaming.Family own) {

@@ -1,10 +1,7 @@
 package io.matriarch.candidate;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A membership list. Each member has an ephemeral znode under one path, which is recreated if it is lost. Every change notifies every
@@ -12,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Group {
     private final ElectionSession session;
-    private final String path;
+    private final GroupMembership membership;
 
-    Group(ElectionSession session, String path) {
+    Group(ElectionSession session, GroupMembership membership) {
         this.session = session;
-        this.path = path;
+        this.membership = membership;
     }
 
     /**
@@ -25,12 +22,7 @@ public final class Group {
      * @param content the data that other members see
      */
     public Candidacy join(byte[] content) {
-        return session.candidacy(path)
-                .layout(Layout.MEMBER)
-                .privatePath()
-                .aim(CampaignGoal.BE_THERE, name -> false)
-                .content(content)
-                .start();
+        return new Candidacy(session, membership.join(content));
     }
 
     /**
@@ -42,17 +34,6 @@ public final class Group {
      * @throws IllegalStateException if the session is closed
      */
     public GroupWatch watch(Consumer<List<Member>> listener) {
-        Objects.requireNonNull(listener, "listener");
-        AtomicReference<@Nullable GroupWatch> made = new AtomicReference<>();
-        LatestValue<List<Member>> latest = new LatestValue<>(session.userThreads(), members -> {
-            GroupWatch mine = made.get();
-            if (mine != null && !mine.isClosed()) {
-                listener.accept(members);
-            }
-        });
-        GroupWatch watch = new GroupWatch(session, path, (members, others) -> latest.offer(members));
-        made.set(watch);
-        watch.start();
-        return watch;
+        return new GroupWatch(membership.watch(listener));
     }
 }

@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooKeeper;
 final class HeadClaim implements QueueClaim {
     private static final int MARK_VERSIONS = 8;
 
-    private final ElectionSession session;
+    private final Session session;
     private final ZooKeeper client;
     private final String name;
     private final String item;
@@ -38,7 +38,7 @@ final class HeadClaim implements QueueClaim {
     /** An earlier completion may have been applied. */
     private volatile boolean mayBeCompleted;
 
-    private HeadClaim(ElectionSession session, ZooKeeper client, QueueLayout layout, String name) {
+    private HeadClaim(Session session, ZooKeeper client, QueueLayout layout, String name) {
         this.session = session;
         this.client = client;
         this.name = name;
@@ -47,8 +47,7 @@ final class HeadClaim implements QueueClaim {
     }
 
     /** Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds. */
-    static Optional<QueueClaim> tryClaim(
-            ElectionSession session, BlockingRequests calls, QueueLayout layout, String name)
+    static Optional<QueueClaim> tryClaim(Session session, BlockingRequests calls, QueueLayout layout, String name)
             throws KeeperException, InterruptedException {
         HeadClaim claim = new HeadClaim(session, calls.client(), layout, name);
         boolean isSettled = false;

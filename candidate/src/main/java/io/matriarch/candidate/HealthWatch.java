@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * failed. The next check starts only after it has returned, so a hanging check occupies one thread.
  */
 final class HealthWatch {
-    private final ElectionSession session;
-    private final Candidacy candidacy;
+    private final Session session;
+    private final Candidate candidate;
     private final BooleanSupplier check;
     private final Duration interval;
     private final Duration timeout;
@@ -24,10 +24,9 @@ final class HealthWatch {
     private volatile boolean isClosed;
     private volatile @Nullable Future<?> running;
 
-    HealthWatch(
-            ElectionSession session, Candidacy candidacy, BooleanSupplier check, Duration interval, Duration timeout) {
+    HealthWatch(Session session, Candidate candidate, BooleanSupplier check, Duration interval, Duration timeout) {
         this.session = session;
-        this.candidacy = candidacy;
+        this.candidate = candidate;
         this.check = check;
         this.interval = interval;
         this.timeout = timeout;
@@ -35,8 +34,8 @@ final class HealthWatch {
 
     /** Call before the candidacy starts, which then waits for the first check. */
     void start() {
-        session.execute(() -> candidacy.healthChanged(false));
-        CompletableFuture<Void> unused = candidacy.whenClosed().thenRun(this::close);
+        session.execute(() -> candidate.healthChanged(false));
+        CompletableFuture<Void> unused = candidate.whenClosed().thenRun(this::close);
         session.execute(this::runCheck);
     }
 
@@ -73,8 +72,8 @@ final class HealthWatch {
 
     private void timedOut(Future<Boolean> result) {
         if (!result.isDone() && !isClosed) {
-            candidacy.healthChanged(false);
-            candidacy.warn("The health check for " + candidacy.path() + " did not return within " + timeout.toMillis()
+            candidate.healthChanged(false);
+            candidate.warn("The health check for " + candidate.path() + " did not return within " + timeout.toMillis()
                     + " ms. The candidate stays out of the election until a check passes.");
             session.userThreads().execute(() -> result.cancel(true));
         }
@@ -85,7 +84,7 @@ final class HealthWatch {
             return;
         }
         if (timer != null && timer.cancel(false)) {
-            candidacy.healthChanged(hasPassed(result));
+            candidate.healthChanged(hasPassed(result));
         }
         session.later(Deadline.nanos(interval), this::runCheck);
     }

@@ -1,82 +1,39 @@
 package io.matriarch.candidate;
 
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.Op;
 
 /** An acquired lock. It is held until it is closed or its lease expires. Thread-safe. */
 public final class HeldLock implements AutoCloseable {
-    private final Candidacy candidacy;
-    private final Leadership leadership;
+    private final LockGrant grant;
 
-    private final Executor userThreads;
-    /** The number of open locks on this znode: a writer's read locks share it. Also guards {@link #isClosed}. */
-    private final AtomicInteger holders;
-
-    private final CompletableFuture<Void> released = new CompletableFuture<>();
-    private volatile boolean isClosed;
-
-    HeldLock(Candidacy candidacy, Leadership leadership, Executor userThreads) {
-        this(candidacy, leadership, userThreads, new AtomicInteger(1));
-    }
-
-    private HeldLock(Candidacy candidacy, Leadership leadership, Executor userThreads, AtomicInteger holders) {
-        this.candidacy = candidacy;
-        this.leadership = leadership;
-        this.userThreads = userThreads;
-        this.holders = holders;
-        CompletableFuture<Void> unused = candidacy.whenSteppedDown().thenRun(() -> {
-            if (!isClosed) {
-                released.complete(null);
-            }
-        });
-    }
-
-    /** Another lock on the same znode, which stays until both are closed. Empty unless this lock is held. */
-    Optional<HeldLock> share() {
-        synchronized (holders) {
-            if (!isHeld()) {
-                return Optional.empty();
-            }
-            holders.incrementAndGet();
-            return Optional.of(new HeldLock(candidacy, leadership, userThreads, holders));
-        }
+    HeldLock(LockGrant grant) {
+        this.grant = grant;
     }
 
     /** Returns whether the lock is still held. Once false, it stays false. */
     public boolean isHeld() {
-        return !isClosed && leadership.isCurrent();
+        return grant.isHeld();
     }
 
     /** Returns a number that grows with each holder; see {@link Leadership#fencingToken()}. */
     public long fencingToken() {
-        return leadership.fencingToken();
+        return grant.fencingToken();
     }
 
     /** Returns a check for a {@code multi} that fails once the lock's znode is gone; see {@link Leadership#guard()}. */
     public Op guard() {
-        return leadership.guard();
+        return grant.guard();
     }
 
     /** Returns a future that completes when the lock is closed or lost. */
     public CompletableFuture<Void> whenReleased() {
-        // Each caller's actions get their own thread, so that one that hangs delays no other.
-        return released.isDone() ? released.copy() : released.thenRunAsync(() -> {}, userThreads);
+        return grant.whenReleased();
     }
 
     /** Releases the lock. Waits until its znode is deleted, for at most a session timeout. */
     @Override
     public void close() {
-        boolean isLast;
-        synchronized (holders) {
-            isLast = (isClosed ? holders.get() : holders.decrementAndGet()) == 0;
-            isClosed = true;
-        }
-        if (isLast) {
-            candidacy.close();
-        }
-        released.complete(null);
+        grant.close();
     }
 }

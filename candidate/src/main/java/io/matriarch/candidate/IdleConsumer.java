@@ -13,14 +13,14 @@ import org.apache.zookeeper.KeeperException;
  * claims and not this order keep an item exclusive. Used by one thread.
  */
 final class IdleConsumer implements AutoCloseable {
-    private final ElectionSession session;
+    private final Session session;
     private final String parent;
     private final String name = String.format(Locale.ROOT, "%015d-%s", System.currentTimeMillis(), UUID.randomUUID());
     private String predecessor = "";
     private boolean isJoined;
     private boolean isFirst;
 
-    IdleConsumer(ElectionSession session, QueueLayout layout) {
+    IdleConsumer(Session session, QueueLayout layout) {
         this.session = session;
         this.parent = layout.waiting();
     }

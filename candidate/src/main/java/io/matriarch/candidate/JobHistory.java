@@ -15,7 +15,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored runs of a {@link ScheduledJob}.
+ * The stored runs of a scheduled job.
  *
  * <pre>
  * runs               one line per run, ordered by due time (layout version 1); only the leader writes it
@@ -30,7 +30,7 @@ final class JobHistory {
     /** The version of runs that do not exist. */
     private static final int MISSING = -1;
 
-    private final ElectionSession session;
+    private final Session session;
     private final BlockingRequests calls;
     private final String runsPath;
     private final String sincePath;
@@ -55,7 +55,7 @@ final class JobHistory {
      */
     record Origin(Instant since, @Nullable JobPosition position, boolean isNew, boolean isCleared) {}
 
-    JobHistory(ElectionSession session, String path) {
+    JobHistory(Session session, String path) {
         this.session = session;
         this.calls = new BlockingRequests(session);
         this.runsPath = path + "/runs";

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Tracks this instance's membership in the election of a {@link ScheduledJob}. Thread-safe. */
+/** Tracks this instance's membership in the election of a scheduled job. Thread-safe. */
 final class JobMembership implements Consumer<CandidacyEvent> {
     private static final int REMEMBERED_CHANGES = 64;
     /** A leader that cannot run the job resigns at once, so one that stays this long can run it. */
     private static final long PROVEN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final ElectionSession session;
+    private final Session session;
     private final InstantSource clock;
     private final Problems.Slot problem;
     private final AtomicLong terms = new AtomicLong();
@@ -25,7 +25,7 @@ final class JobMembership implements Consumer<CandidacyEvent> {
     private volatile boolean hasWaited;
 
     /** @param problem this instance's failure to run the job, which ends when another instance runs it */
-    JobMembership(ElectionSession session, InstantSource clock, Problems.Slot problem) {
+    JobMembership(Session session, InstantSource clock, Problems.Slot problem) {
         this.problem = problem;
         this.session = session;
         this.clock = clock;

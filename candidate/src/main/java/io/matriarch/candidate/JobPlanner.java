@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which time of a {@link ScheduledJob} runs next. Has no clock and no state.
+ * Decides which time of a scheduled job runs next. Has no clock and no state.
  *
  * @param retries how often an abandoned run is repeated
  */

@@ -6,7 +6,7 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a {@link ScheduledJob} in its schedule. A schedule is code and cannot be stored, but a leader whose schedule gives
+ * The progress of a scheduled job in its schedule. A schedule is code and cannot be stored, but a leader whose schedule gives
  * another {@code next} knows that it has changed.
  *
  * @param from times up to this one have been started or skipped

@@ -15,19 +15,19 @@ import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task of the leader of a {@link ScheduledJob}. It records each run before starting it, in a transaction that only the leader can
+ * The task of the leader of a scheduled job. It records each run before starting it, in a transaction that only the leader can
  * commit, so no time is started twice.
  */
 final class JobRunner implements CandidacyBuilder.Task {
     /** The wall clock can jump, so it is read again at least this often. */
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ElectionSession session;
+    private final Session session;
     private final String path;
     private final String instance;
     private final JobHistory history;
     private final JobPlanner planner;
-    private final Work work;
+    private final JobInstance.Work work;
     private final InstantSource clock;
     private final Problems.Slot problem;
     private final JobMembership membership;
@@ -44,13 +44,13 @@ final class JobRunner implements CandidacyBuilder.Task {
     private boolean isStopping;
     private volatile @Nullable Thread runningThread;
 
-    /** The user's work, with its exit code if it has one. */
-    interface Work {
-        OptionalInt run(Instant due, Leadership leadership) throws Exception;
-    }
-
     JobRunner(
-            ElectionSession session, String path, String instance, JobPlanner planner, Work work, InstantSource clock) {
+            Session session,
+            String path,
+            String instance,
+            JobPlanner planner,
+            JobInstance.Work work,
+            InstantSource clock) {
         this.session = session;
         this.path = path;
         this.instance = instance;
@@ -58,7 +58,7 @@ final class JobRunner implements CandidacyBuilder.Task {
         this.planner = planner;
         this.work = work;
         this.clock = clock;
-        this.problem = session.newProblemSlot();
+        this.problem = session.problems().newSlot();
         this.membership = new JobMembership(session, clock, problem);
     }
 

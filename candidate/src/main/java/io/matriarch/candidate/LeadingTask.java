@@ -13,22 +13,22 @@ final class LeadingTask {
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
 
     private final CandidacyBuilder.Task task;
-    private final Candidacy candidacy;
+    private final Candidate candidate;
     private @Nullable Run current;
 
     /** @param returned completes when the task has returned or thrown */
     private record Run(Leadership leadership, Thread thread, CompletableFuture<Void> returned) {}
 
-    LeadingTask(CandidacyBuilder.Task task, Candidacy candidacy) {
+    LeadingTask(CandidacyBuilder.Task task, Candidate candidate) {
         this.task = task;
-        this.candidacy = candidacy;
+        this.candidate = candidate;
     }
 
     /** Starts the task, unless the leadership has ended in the meantime. */
     synchronized void start(Leadership leadership) {
         if (leadership.isCurrent()) {
             CompletableFuture<Void> returned = new CompletableFuture<>();
-            Thread thread = new Thread(() -> run(leadership, returned), "leading " + candidacy.path());
+            Thread thread = new Thread(() -> run(leadership, returned), "leading " + candidate.path());
             thread.setDaemon(true);
             thread.start();
             current = new Run(leadership, thread, returned);
@@ -46,7 +46,7 @@ final class LeadingTask {
         }
         returned.complete(null);
         if (leadership.isCurrent()) {
-            candidacy.resign(failure == null ? REST : REST_AFTER_FAILURE);
+            candidate.resign(failure == null ? REST : REST_AFTER_FAILURE);
         }
         if (failure != null) {
             UserThreads.reportUncaught(failure); // last, because the handler is user code too

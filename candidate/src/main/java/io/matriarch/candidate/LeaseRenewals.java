@@ -15,21 +15,26 @@ final class LeaseRenewals {
     /** The size of a check in a multi, without its path. */
     private static final int CHECK_BYTES = 20;
 
-    private final SessionThread thread;
+    private final Session session;
     private final List<Renewal> waiting = new ArrayList<>();
 
     private final Runnable flush = this::flush;
 
     private record Renewal(ZooKeeper client, String path, Consumer<Code> then) {}
 
-    LeaseRenewals(SessionThread thread) {
-        this.thread = thread;
+    private LeaseRenewals(Session session) {
+        this.session = session;
+    }
+
+    /** The instance that belongs to {@code session}. */
+    static LeaseRenewals of(Session session) {
+        return session.shared(LeaseRenewals.class, () -> new LeaseRenewals(session));
     }
 
     /** Checks in a committed transaction that {@code path} exists. {@code then} runs on the client's event thread. */
     void confirm(ZooKeeper client, String path, Consumer<Code> then) {
         if (waiting.isEmpty()) {
-            thread.run(flush);
+            session.execute(flush);
         }
         waiting.add(new Renewal(client, path, then));
     }

@@ -13,8 +13,8 @@ final class ListenerCalls {
     /** The pause before a leader whose listener threw rejoins the election. */
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
 
-    private final Candidacy candidacy;
-    private final ElectionSession session;
+    private final Candidate candidate;
+    private final Session session;
     private final @Nullable Consumer<CandidacyEvent> listener;
     private final @Nullable LeadingTask task;
     private final Consumer<Leadership> overrun;
@@ -22,14 +22,14 @@ final class ListenerCalls {
     private final SerialExecutor executor;
     private final Problems.Slot problem;
 
-    ListenerCalls(Candidacy candidacy, ElectionSession session, CandidacyBuilder builder, boolean isSessionOwn) {
-        CandidacyBuilder.Task work = builder.task();
-        this.candidacy = candidacy;
+    ListenerCalls(Candidate candidate, Session session, CandidateOptions options, boolean isSessionOwn) {
+        CandidacyBuilder.Task work = options.task();
+        this.candidate = candidate;
         this.session = session;
-        this.listener = builder.listener();
-        this.task = work == null ? null : new LeadingTask(work, candidacy);
-        this.overrun = builder.overrun();
-        this.problem = session.newProblemSlot();
+        this.listener = options.listener();
+        this.task = work == null ? null : new LeadingTask(work, candidate);
+        this.overrun = options.overrun();
+        this.problem = session.problems().newSlot();
         // A session of the candidacy's own leaves warnings to the listener, which is blocked during an overrun.
         this.warnings =
                 isSessionOwn ? new WarningLimiter(WarningLimiter.LOGGED, session.userThreads())::tell : session::warn;
@@ -37,7 +37,7 @@ final class ListenerCalls {
         this.executor = new SerialExecutor(
                 listener == null && work == null
                         ? session::execute
-                        : session.userThreads().by(builder.executor()));
+                        : session.userThreads().by(options.executor()));
     }
 
     /** Holds a problem during an overrun. */
@@ -104,8 +104,9 @@ final class ListenerCalls {
         String culprit = task != null && task.isRunning(lease)
                 ? "its task has ignored the interrupt"
                 : "its listener has not returned";
-        String what = "The leadership of " + candidacy.path() + " has ended, but " + culprit
-                + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the process in this case.";
+        String what = "The leadership of " + candidate.path() + " has ended, but " + culprit
+                + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the"
+                + " process in this case.";
         problem.set(new Problem(Problem.Cause.OVERRUN, what));
         warnings.accept(what);
     }
@@ -125,7 +126,7 @@ final class ListenerCalls {
             if (event instanceof CandidacyEvent.Leading leading
                     && leading.leadership().isCurrent()) {
                 tellTrouble(what + "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s");
-                candidacy.resign(REST_AFTER_FAILURE);
+                candidate.resign(REST_AFTER_FAILURE);
             } else if (!(event instanceof CandidacyEvent.Warning)) {
                 tellTrouble(what);
             }

@@ -31,6 +31,11 @@ final class LockWaiters {
         }
     }
 
+    /** The instance that belongs to {@code session}. */
+    static LockWaiters of(Session session) {
+        return session.shared(LockWaiters.class, LockWaiters::new);
+    }
+
     Ticket join(String path) {
         return join(path, MAX_ADMITTED);
     }

@@ -1,9 +1,6 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,14 +8,10 @@ import java.util.Optional;
  * Thread-safe.
  */
 public final class MultiLock {
-    private final ElectionSession session;
-    private final List<DistributedLock> inOrder;
+    private final OrderedLocks locks;
 
-    MultiLock(ElectionSession session, List<DistributedLock> locks) {
-        this.session = session;
-        this.inOrder = locks.stream()
-                .sorted(Comparator.comparing(DistributedLock::path))
-                .toList();
+    MultiLock(OrderedLocks locks) {
+        this.locks = locks;
     }
 
     /**
@@ -28,34 +21,6 @@ public final class MultiLock {
      * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
      */
     public Optional<HeldLocks> tryAcquire(Duration timeout) throws InterruptedException {
-        TimeLimit limit = new TimeLimit(session, timeout);
-        Optional<HeldLocks> all;
-        do {
-            all = acquireInOrder(limit);
-        } while (all.isEmpty() && !limit.isOver());
-        return all;
-    }
-
-    private Optional<HeldLocks> acquireInOrder(TimeLimit limit) throws InterruptedException {
-        List<HeldLock> held = new ArrayList<>();
-        boolean isComplete = false;
-        try {
-            for (DistributedLock lock : inOrder) {
-                Optional<HeldLock> next = lock.tryAcquire(Duration.ofNanos(limit.remainingNanos()));
-                if (next.isEmpty()) {
-                    return Optional.empty();
-                }
-                held.add(next.get());
-                if (!held.stream().allMatch(HeldLock::isHeld)) {
-                    return Optional.empty();
-                }
-            }
-            isComplete = true;
-            return Optional.of(new HeldLocks(held));
-        } finally {
-            if (!isComplete) {
-                new HeldLocks(held).close();
-            }
-        }
+        return locks.tryAcquire(timeout).map(HeldLocks::new);
     }
 }

@@ -39,9 +39,16 @@ final class OverflowBuckets {
         }
     }
 
-    OverflowBuckets(Cleanup cleanup, Executor threads) {
+    private OverflowBuckets(Cleanup cleanup, Executor threads) {
         this.cleanup = cleanup;
         this.returns = new SerialExecutor(threads);
+    }
+
+    /** The instance that belongs to {@code session}. */
+    static OverflowBuckets of(Session session) {
+        return session.shared(
+                OverflowBuckets.class,
+                () -> new OverflowBuckets(session.services().cleanup(), session.userThreads()));
     }
 
     /** Returns items one at a time, so that many delays that end together do not hold up a lease renewal. */

@@ -19,7 +19,7 @@ final class OverflowClaim implements QueueClaim {
     /** The number of paths in the transaction that claims an item. */
     private static final int PATHS = 5;
 
-    private final ElectionSession session;
+    private final Session session;
     private final OverflowBuckets buckets;
     private final OverflowBuckets.Bucket bucket;
     private final String name;
@@ -31,9 +31,9 @@ final class OverflowClaim implements QueueClaim {
     /** An earlier completion may have been applied. */
     private volatile boolean mayBeCompleted;
 
-    private OverflowClaim(ElectionSession session, OverflowBuckets.Bucket bucket, String name, byte[] content) {
+    private OverflowClaim(Session session, OverflowBuckets.Bucket bucket, String name, byte[] content) {
         this.session = session;
-        this.buckets = session.services().overflowBuckets();
+        this.buckets = OverflowBuckets.of(session);
         this.bucket = bucket;
         this.name = name;
         this.item = bucket.path + "/" + name;
@@ -41,8 +41,7 @@ final class OverflowClaim implements QueueClaim {
     }
 
     /** As {@link HeadClaim#tryClaim}, which it falls back to if the item cannot be moved. */
-    static Optional<QueueClaim> tryClaim(
-            ElectionSession session, BlockingRequests calls, QueueLayout layout, String name)
+    static Optional<QueueClaim> tryClaim(Session session, BlockingRequests calls, QueueLayout layout, String name)
             throws KeeperException, InterruptedException {
         String source = layout.items() + "/" + name;
         Stat stat = calls.exists(source);
@@ -55,7 +54,7 @@ final class OverflowClaim implements QueueClaim {
             return HeadClaim.tryClaim(session, calls, layout, name);
         }
         String counted = QueueLayout.movedName(name, QueueLayout.deliveriesOf(name, stat) + 1);
-        OverflowBuckets.Bucket bucket = session.services().overflowBuckets().reserve(layout, calls.client(), counted);
+        OverflowBuckets.Bucket bucket = OverflowBuckets.of(session).reserve(layout, calls.client(), counted);
         OverflowClaim claim = new OverflowClaim(session, bucket, counted, copy.content());
         boolean isSettled = false;
         try {

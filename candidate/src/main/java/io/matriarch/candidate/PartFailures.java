@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to the planner of {@link Shares} which parts keep failing on this instance. While there are any, the instance is a member of the
+ * Reports to the planner of a share which parts keep failing on this instance. While there are any, the instance is a member of the
  * group {@code failures}, with its name and those parts as lines of the content. The report is withdrawn after a pause, so that an instance
  * that has recovered gets parts again. Used on the session's thread.
  */
@@ -23,24 +23,24 @@ final class PartFailures {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long MAX_PAUSE_NANOS = 32 * FIRST_PAUSE_NANOS;
 
-    private final ElectionSession session;
+    private final Session session;
     private final String path;
     private final String instance;
     private final Map<String, Integer> counts = new HashMap<>();
     private final Set<String> failing = new TreeSet<>();
-    private @Nullable Candidacy report;
+    private @Nullable Candidate report;
     private @Nullable ScheduledFuture<?> timer;
     private long pauseNanos = FIRST_PAUSE_NANOS;
     private boolean isClosed;
 
-    PartFailures(ElectionSession session, String path, String instance) {
+    PartFailures(Session session, String path, String instance) {
         this.session = session;
         this.path = path;
         this.instance = instance;
     }
 
-    static Group group(ElectionSession session, String path) {
-        return session.group(path + "/failures");
+    static GroupMembership group(Session session, String path) {
+        return new GroupMembership(session, path + "/failures");
     }
 
     /** The failing parts by instance. */

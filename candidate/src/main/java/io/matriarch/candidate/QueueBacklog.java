@@ -3,8 +3,10 @@ package io.matriarch.candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -15,7 +17,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps every list of children in a {@link WorkQueue} short, so that an item costs the same at any queue length. Consumers take items only
+ * Keeps every list of children in a {@link PersistentQueue} short, so that an item costs the same at any queue length. Consumers take items only
  * from the head of the queue. When the head is full, producers append to numbered buckets. Items move from the oldest bucket to the head in
  * order, in transactions that any instance may run. Thread-safe.
  */
@@ -38,16 +40,26 @@ final class QueueBacklog {
 
     private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final ElectionSession session;
+    private final Session session;
     private final QueueLayout layout;
+    private final SharedState shared;
     private volatile @Nullable Tail tail;
 
     /** The newest bucket as of the last change to the list of buckets. */
     private record Tail(long pzxid, long bucket) {}
 
-    QueueBacklog(ElectionSession session, QueueLayout layout) {
+    /** The state that all queues of a session share, by the path of the queue. */
+    private static final class SharedState {
+        /** The queues whose backlog this session is moving forward. */
+        final Set<String> draining = ConcurrentHashMap.newKeySet();
+        /** The problems of the queues whose head has no room. */
+        final Map<String, Problems.Slot> full = new ConcurrentHashMap<>();
+    }
+
+    QueueBacklog(Session session, QueueLayout layout) {
         this.session = session;
         this.layout = layout;
+        this.shared = session.shared(SharedState.class, SharedState::new);
     }
 
     /** The znode under which a new item belongs. It may be deleted before the caller writes. */
@@ -154,7 +166,7 @@ final class QueueBacklog {
 
     /** Ends the problem of a full head, if there is one. */
     void itemAvailable() {
-        Problems.Slot problem = session.services().fullQueues().remove(layout.path());
+        Problems.Slot problem = shared.full.remove(layout.path());
         if (problem != null) {
             problem.clear();
         }
@@ -167,14 +179,13 @@ final class QueueBacklog {
             return head.size() >= OVERFILL * CAPACITY ? 0 : OVERFILL * LIST_BYTES - headBytes;
         }
         if (headBytes >= MAX_HEAD_BYTES) {
-            session.services()
-                    .fullQueues()
-                    .computeIfAbsent(layout.path(), path -> session.newProblemSlot())
+            shared.full
+                    .computeIfAbsent(layout.path(), path -> session.problems().newSlot())
                     .failed(
                             Code.SYSTEMERROR,
                             "The queue at " + layout.path() + " delivers no further items, because " + layout.items()
-                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of all consumers,"
-                                    + " and allow them to create " + layout.overflow());
+                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of"
+                                    + " all consumers, and allow them to create " + layout.overflow());
         }
         return MAX_HEAD_BYTES - headBytes;
     }
@@ -284,7 +295,7 @@ final class QueueBacklog {
     }
 
     /** An item keeps its ACL. Servers mask digests for a client without the ADMIN permission; the session's ACL is used then. */
-    static List<ACL> aclOf(ElectionSession session, BlockingRequests.Copy copy) {
+    static List<ACL> aclOf(Session session, BlockingRequests.Copy copy) {
         boolean isMasked = copy.acl().stream()
                 .map(ACL::getId)
                 .anyMatch(id -> id.getScheme().equals("digest") && id.getId().endsWith(":x"));
@@ -293,7 +304,7 @@ final class QueueBacklog {
 
     /** Consumers with a version 1 library never refill the head, so a producer does that until the backlog is gone. */
     private void drainInBackground() {
-        if (session.services().drainingQueues().add(layout.path())) {
+        if (shared.draining.add(layout.path())) {
             drainLater();
         }
     }
@@ -318,6 +329,6 @@ final class QueueBacklog {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        session.services().drainingQueues().remove(layout.path());
+        shared.draining.remove(layout.path());
     }
 }

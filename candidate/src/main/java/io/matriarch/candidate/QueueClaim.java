@@ -2,9 +2,14 @@ package io.matriarch.candidate;
 
 import org.apache.zookeeper.KeeperException;
 
-/** A consumer's exclusive hold on one item of a {@link WorkQueue}. It ends with the session that made it. Thread-safe. */
+/** A consumer's exclusive hold on one item of a {@link PersistentQueue}. It ends with the session that made it. Thread-safe. */
 interface QueueClaim {
     String name();
+
+    /** The id with which the item was added. */
+    default String id() {
+        return QueueLayout.idOf(name());
+    }
 
     byte[] content();
 

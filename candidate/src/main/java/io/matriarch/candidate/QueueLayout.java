@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * The znodes of a {@link WorkQueue}.
+ * The znodes of a {@link PersistentQueue}.
  *
  * <pre>
  * items/item-UUID-ID-NUMBER                    the head of the queue, ordered by the sequence number (layout version 1)

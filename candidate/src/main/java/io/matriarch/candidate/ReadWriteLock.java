@@ -10,9 +10,9 @@ public final class ReadWriteLock {
     private final DistributedLock readLock;
     private final DistributedLock writeLock;
 
-    ReadWriteLock(ElectionSession session, String path, LockLayout layout) {
-        readLock = new DistributedLock(session, path, layout.read(), true);
-        writeLock = new DistributedLock(session, path, layout.write(), false);
+    ReadWriteLock(Session session, String path, LockLayout layout) {
+        readLock = new DistributedLock(new QueuedLock(session, path, layout.read(), true));
+        writeLock = new DistributedLock(new QueuedLock(session, path, layout.write(), false));
     }
 
     /** Returns the shared lock. */

@@ -26,11 +26,11 @@ final class Receipts {
 
     private static final String PREFIX = "receipt-";
 
-    private final ElectionSession session;
+    private final Session session;
     private final BlockingRequests calls;
     private final String parent;
 
-    Receipts(ElectionSession session, String parent) {
+    Receipts(Session session, String parent) {
         this.session = session;
         this.calls = new BlockingRequests(session);
         this.parent = parent;

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -18,10 +17,7 @@ import java.util.function.Consumer;
  * }</pre>
  */
 public final class ScheduledJob implements AutoCloseable {
-    private final ElectionSession session;
-    private final String path;
-    private final JobRunner runner;
-    private final Candidacy candidacy;
+    private final JobInstance instance;
 
     /** The work of one run. */
     @FunctionalInterface
@@ -65,24 +61,13 @@ public final class ScheduledJob implements AutoCloseable {
         NONE
     }
 
-    private ScheduledJob(Builder builder, JobRunner.Work work) {
-        session = builder.session;
-        path = builder.path;
-        String instance = "process " + ProcessHandle.current().pid() + " on " + ConnectString.ownHost();
-        runner = new JobRunner(
-                session,
-                path,
-                instance,
-                new JobPlanner(builder.schedule, builder.missedRuns, builder.retries),
-                work,
-                builder.clock);
-        candidacy = session.candidacy(path + "/instances")
-                .privatePath()
-                .content(instance)
-                .overrun(builder.overrun)
-                .listener(runner.membership())
-                .whileLeading(runner)
-                .start();
+    private ScheduledJob(Builder builder, JobInstance.Work work) {
+        instance = new JobInstance(
+                builder.session,
+                builder.path,
+                new JobInstance.Settings(
+                        builder.schedule, builder.missedRuns, builder.retries, builder.overrun, builder.clock),
+                work);
     }
 
     /**
@@ -91,13 +76,13 @@ public final class ScheduledJob implements AutoCloseable {
      * @throws IllegalStateException if the servers reject the request or the session is closed
      */
     public List<JobRun> runs() throws InterruptedException {
-        return session.jobRuns(path);
+        return instance.runs();
     }
 
     /** As {@link #close(Duration)}, with the session timeout. */
     @Override
     public void close() {
-        close(Duration.ofMillis(session.requestedTimeoutMillis()));
+        instance.close();
     }
 
     /**
@@ -105,23 +90,12 @@ public final class ScheduledJob implements AutoCloseable {
      * a run this method returns at once, and the job is closed when the run has ended.
      */
     public void close(Duration timeout) {
-        long timeoutNanos = Deadline.nanos(Objects.requireNonNull(timeout, "timeout"));
-        CompletableFuture<Void> idle = runner.stop();
-        if (runner.isInsideRun()) {
-            CompletableFuture<Void> unused = idle.thenCompose(nothing -> candidacy.closeAsync());
-            return;
-        }
-        try {
-            TimeLimit.await(idle, timeoutNanos);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        candidacy.close();
+        instance.close(timeout);
     }
 
     /** The options of a {@link ScheduledJob}. Those of the current leader apply. */
     public static final class Builder {
-        private final ElectionSession session;
+        private final Session session;
         private final String path;
         private final Schedule schedule;
         private MissedRuns missedRuns = MissedRuns.RECENT;
@@ -129,7 +103,7 @@ public final class ScheduledJob implements AutoCloseable {
         private Consumer<Leadership> overrun = leadership -> {};
         private InstantSource clock = InstantSource.system();
 
-        Builder(ElectionSession session, String path, Schedule schedule) {
+        Builder(Session session, String path, Schedule schedule) {
             this.session = session;
             this.path = path;
             this.schedule = schedule;

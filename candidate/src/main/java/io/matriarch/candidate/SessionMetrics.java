@@ -36,7 +36,7 @@ public final class SessionMetrics implements MeterBinder {
             open = BOUND.computeIfAbsent(
                     Objects.requireNonNull(registry, "registry"), key -> ConcurrentHashMap.newKeySet());
         }
-        open.removeIf(ElectionSession::isClosed);
+        open.removeIf(one -> one.delegate().isClosed());
         open.add(session);
         if (registry.find(NAME).gauge() != null) {
             return; // Micrometer logs a warning if a gauge is registered twice.

@@ -1,52 +1,51 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 
-/**
- * The mechanisms that all recipes on one {@link ElectionSession} share.
- *
- * @param writeLocks the write locks that threads hold
- * @param drainingQueues the paths of the queues whose backlog this session is moving forward; see {@link QueueBacklog}
- * @param fullQueues the problems of the queues whose head has no room, by path
- */
-record SessionServices(
-        Watches watches,
-        Rechecks rechecks,
-        ChildLists childLists,
-        LeaseRenewals renewals,
-        Cleanup cleanup,
-        FormerZnodes formerZnodes,
-        LockWaiters lockWaiters,
-        WriteLocks writeLocks,
-        Set<String> drainingQueues,
-        Map<String, Problems.Slot> fullQueues,
-        OverflowBuckets overflowBuckets,
-        CounterVersions counterVersions) {
-    static SessionServices of(
+/** The mechanisms that all recipes on one session share. */
+final class SessionServices {
+    private final Watches watches;
+    private final Rechecks rechecks;
+    private final ChildLists childLists;
+    private final FormerZnodes formerZnodes;
+    private final Cleanup cleanup;
+    private final DataLossGuard dataLoss;
+
+    SessionServices(
             SessionKeeper keeper,
             SessionThread thread,
-            Executor userThreads,
-            ClientSettings clients,
+            ChildLists childLists,
+            DataLossGuard dataLoss,
             Duration recheckInterval) {
-        ChildLists childLists = new ChildLists(clients::newTemporaryClient, userThreads);
-        FormerZnodes formerZnodes = new FormerZnodes(keeper, thread, childLists);
-        Cleanup cleanup = new Cleanup(keeper, thread, formerZnodes);
-        return new SessionServices(
-                new Watches(keeper::connectionLost),
-                new Rechecks(keeper, thread, recheckInterval),
-                childLists,
-                new LeaseRenewals(thread),
-                cleanup,
-                formerZnodes,
-                new LockWaiters(),
-                new WriteLocks(),
-                ConcurrentHashMap.newKeySet(),
-                new ConcurrentHashMap<>(),
-                new OverflowBuckets(cleanup, userThreads),
-                new CounterVersions());
+        this.watches = new Watches(keeper::connectionLost);
+        this.rechecks = new Rechecks(keeper, thread, recheckInterval);
+        this.childLists = childLists;
+        this.formerZnodes = new FormerZnodes(keeper, thread, childLists);
+        this.cleanup = new Cleanup(keeper, thread, formerZnodes);
+        this.dataLoss = dataLoss;
+    }
+
+    Watches watches() {
+        return watches;
+    }
+
+    Rechecks rechecks() {
+        return rechecks;
+    }
+
+    ChildLists childLists() {
+        return childLists;
+    }
+
+    FormerZnodes formerZnodes() {
+        return formerZnodes;
+    }
+
+    Cleanup cleanup() {
+        return cleanup;
+    }
+
+    DataLossGuard dataLoss() {
+        return dataLoss;
     }
 }

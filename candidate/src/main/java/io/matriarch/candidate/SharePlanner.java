@@ -8,9 +8,9 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
-/** The task of the instance that assigns the parts of {@link Shares}. Writes a plan whenever an instance joins, leaves or fails. */
+/** The task of the instance that assigns the parts of a share. Writes a plan whenever an instance joins, leaves or fails. */
 final class SharePlanner implements CandidacyBuilder.Task {
-    private final ElectionSession session;
+    private final Session session;
     private final BlockingRequests calls;
     private final String path;
     private final List<String> parts;
@@ -18,7 +18,7 @@ final class SharePlanner implements CandidacyBuilder.Task {
     /** The plan that was read or written last. It replaces a deleted one, so that no part has to move. */
     private volatile byte[] lastPlan = new byte[0];
 
-    SharePlanner(ElectionSession session, String path, List<String> parts, Problems.Slot problem) {
+    SharePlanner(Session session, String path, List<String> parts, Problems.Slot problem) {
         this.problem = problem;
         this.session = session;
         this.calls = new BlockingRequests(session);
@@ -30,8 +30,8 @@ final class SharePlanner implements CandidacyBuilder.Task {
         return path + "/plan";
     }
 
-    static Group instances(ElectionSession session, String path) {
-        return session.group(path + "/instances");
+    static GroupMembership instances(Session session, String path) {
+        return new GroupMembership(session, path + "/instances");
     }
 
     @Override
@@ -40,9 +40,9 @@ final class SharePlanner implements CandidacyBuilder.Task {
         java.util.concurrent.Semaphore changes = new java.util.concurrent.Semaphore(0);
         AtomicReference<@Nullable List<Member>> instances = new AtomicReference<>();
         AtomicReference<@Nullable List<Member>> failures = new AtomicReference<>();
-        try (GroupWatch members = instances(session, path).watch(found -> set(instances, found, changes));
-                GroupWatch reports = PartFailures.group(session, path).watch(found -> set(failures, found, changes));
-                ContentWatch plan = session.watchContent(planPath(path), content -> changes.release())) {
+        try (MemberCache members = instances(session, path).watch(found -> set(instances, found, changes));
+                MemberCache reports = PartFailures.group(session, path).watch(found -> set(failures, found, changes));
+                ContentCache plan = ContentCache.start(session, planPath(path), content -> changes.release())) {
             while (leadership.isCurrent()) {
                 changes.acquire();
                 changes.drainPermits();

@@ -23,12 +23,12 @@ final class TimeLimit {
     private final long startNanos = System.nanoTime();
     private final long timeoutNanos;
 
-    TimeLimit(ElectionSession session, Duration timeout) {
+    TimeLimit(Session session, Duration timeout) {
         this.keeper = session.keeper();
         this.timeoutNanos = Deadline.nanos(Objects.requireNonNull(timeout, "timeout"));
     }
 
-    static TimeLimit none(ElectionSession session) {
+    static TimeLimit none(Session session) {
         return new TimeLimit(session, ChronoUnit.FOREVER.getDuration());
     }
 

@@ -9,7 +9,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes that a {@link TreeWatch} has reported, from which it derives the next events. Invariant: every znode except the root has its
+ * The znodes that a {@link TreeCache} has reported, from which it derives the next events. Invariant: every znode except the root has its
  * parent in the model. Used on the session's thread.
  */
 final class TreeModel {

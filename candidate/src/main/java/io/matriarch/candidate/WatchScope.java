@@ -49,7 +49,7 @@ final class WatchScope implements AutoCloseable {
      *
      * @param recheck looks for a change that no watch has reported; see {@link Rechecks}
      */
-    static WatchScope onSessionThread(ElectionSession session, Consumer<String> onChange, Runnable recheck) {
+    static WatchScope onSessionThread(Session session, Consumer<String> onChange, Runnable recheck) {
         WatchScope scope = new WatchScope(
                 session.services().watches(),
                 (client, path) -> session.keeper().runFor(client, () -> onChange.accept(path)),

@@ -49,7 +49,7 @@ final class WillKeeper implements SessionListener {
         }
     }
 
-    private final ElectionSession session;
+    private final Session session;
     private final Supplier<List<Source>> sources;
     private final Function<ZooKeeper, LastWill> wills;
     private final WillStatus status;
@@ -74,7 +74,7 @@ final class WillKeeper implements SessionListener {
 
     /** @param sources returns the sources that are currently available, in order of preference */
     WillKeeper(
-            ElectionSession session,
+            Session session,
             Supplier<List<Source>> sources,
             Function<ZooKeeper, LastWill> wills,
             Consumer<Boolean> listener) {

@@ -36,7 +36,7 @@ final class WitnessSelector {
     }
 
     /** Creates the keeper of the last wills for {@code session}. */
-    WillKeeper keeper(ElectionSession session, Function<ZooKeeper, LastWill> wills) {
+    WillKeeper keeper(Session session, Function<ZooKeeper, LastWill> wills) {
         return new WillKeeper(session, () -> sources(session.userThreads()), wills, listener);
     }
 

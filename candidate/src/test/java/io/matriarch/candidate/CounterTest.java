@@ -73,7 +73,7 @@ class CounterTest extends TwoSessions {
             other.join();
 
             session.counter("/counts/c").add(7);
-            BlockingRequests calls = new BlockingRequests(session);
+            BlockingRequests calls = new BlockingRequests(Internals.of(session));
             calls.multi(List.of(Op.delete("/counts/c", -1))).isOk();
             assertThat(two.counter("/counts/c").add(1)).isOne();
             assertThat(session.counter("/counts/c").add(1)).isEqualTo(2);

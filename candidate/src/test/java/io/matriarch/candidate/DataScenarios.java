@@ -147,9 +147,11 @@ final class DataScenarios {
     /** Claims the only item as a consumer does when the head is full. Empty after an interrupt or a session expiry. */
     private static Optional<QueueClaim> claimInOverflow(FaultTrial trial) throws Exception {
         QueueLayout layout = new QueueLayout(trial.root);
-        String name = new BlockingRequests(trial.rival).children(layout.items()).get(0);
-        return trial.attempt(
-                        () -> OverflowClaim.tryClaim(trial.victim, new BlockingRequests(trial.victim), layout, name))
+        String name = new BlockingRequests(Internals.of(trial.rival))
+                .children(layout.items())
+                .get(0);
+        return trial.attempt(() -> OverflowClaim.tryClaim(
+                        Internals.of(trial.victim), new BlockingRequests(Internals.of(trial.victim)), layout, name))
                 .flatMap(claim -> claim);
     }
 

@@ -40,9 +40,9 @@ class DeletedZnodeTest extends TwoSessions {
     @Test
     void waitingCandidate_rejoins() throws Exception {
         assertThat(one.candidacy("/race").start().awaitLeadership(TIMEOUT)).isPresent();
-        one.candidacy("/race").start().whenQueued().get();
+        one.candidacy("/race").start().delegate().whenQueued().get();
         // The third, because the second candidate would also notice through its confirmations.
-        two.candidacy("/race").start().whenQueued().get();
+        two.candidacy("/race").start().delegate().whenQueued().get();
         String waiter = "/race/"
                 + Contenders.of(operator.getChildren("/race", false)).names().get(2);
         Polling.until(() -> server.watchedPaths("/race").contains(waiter));
@@ -156,8 +156,8 @@ class DeletedZnodeTest extends TwoSessions {
                             ZooDefs.Ids.OPEN_ACL_UNSAFE,
                             CreateMode.EPHEMERAL_SEQUENTIAL)));
 
-            Polling.until(
-                    () -> candidacy.whenQueued().isDone() && former.timeToStop().isZero());
+            Polling.until(() -> candidacy.delegate().whenQueued().isDone()
+                    && former.timeToStop().isZero());
             assertThat(operator.exists(former.path(), false)).isNotNull();
             assertThatExceptionOfType(KeeperException.NoNodeException.class)
                     .isThrownBy(() -> operator.multi(List.of(former.guard())));

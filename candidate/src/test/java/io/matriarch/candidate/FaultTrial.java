@@ -116,7 +116,7 @@ final class FaultTrial {
         List<String> left = new ArrayList<>();
         client.get().watchedPaths(root).forEach(path -> left.add("watcher in the client for " + path));
         server.watchedPaths(root).forEach(path -> left.add("watch on the server for " + path));
-        if (victim.userThreads().activeCount() != 0) {
+        if (Internals.of(victim).userThreads().activeCount() != 0) {
             left.add("busy threads");
         }
         return left;

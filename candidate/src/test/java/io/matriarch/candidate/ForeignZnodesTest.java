@@ -91,13 +91,13 @@ class ForeignZnodesTest extends TwoSessions {
     void namesOfTheSameLibrary_andChildrenWithoutANumber_areNotReported() {
         UUID id = UUID.randomUUID();
         for (LockLayout layout : LockLayout.values()) {
-            new ForeignZnodes(session, "/lock", layout.write(), warnings::add)
+            new ForeignZnodes(Internals.of(session), "/lock", layout.write(), warnings::add)
                     .inspect(List.of(
                             layout.read().prefix(id, 0) + "0000000001",
                             layout.write().prefix(id, 0) + "0000000002",
                             "nested"));
         }
-        new ForeignZnodes(session, "/race", ZnodeNaming.CANDIDATE, warnings::add)
+        new ForeignZnodes(Internals.of(session), "/race", ZnodeNaming.CANDIDATE, warnings::add)
                 .inspect(List.of(
                         ZnodeNaming.CANDIDATE.prefix(id, 7) + "0000000001",
                         ZnodeNaming.WRITE.prefix(id, 0) + "0000000002"));

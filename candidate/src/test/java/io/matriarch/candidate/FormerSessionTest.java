@@ -60,7 +60,7 @@ class FormerSessionTest {
 
     /** Makes the client believe that its session has expired, without the server's knowledge. Returns the session's ID. */
     private long giveUpSession() {
-        ZooKeeper former = session.keeper().client();
+        ZooKeeper former = Internals.of(session).keeper().client();
         long id = former.getSessionId();
         giveUpSession(id, request -> ClientProxy.Cut.REQUEST);
         former.sync("/", (code, path, context) -> {}, null);
@@ -119,7 +119,7 @@ class FormerSessionTest {
                             : ClientProxy.Cut.NONE);
             Candidacy candidacy = session.candidacy("/race").layout(layout).start();
 
-            candidacy.whenQueued().get();
+            candidacy.delegate().whenQueued().get();
             assertThat(observer.exists("/race", false).getCversion())
                     .as("three creates and one delete")
                     .isEqualTo(4);
@@ -145,7 +145,7 @@ class FormerSessionTest {
 
         giveUpSession();
 
-        candidacy.whenQueued().get();
+        candidacy.delegate().whenQueued().get();
         assertThat(observer.exists(first.path(), false)).isNotNull();
         mayReturn.complete(null);
         assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();

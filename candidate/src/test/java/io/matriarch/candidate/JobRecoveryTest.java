@@ -135,8 +135,9 @@ class JobRecoveryTest extends TwoSessions {
     void timeDuringAFailover_isNotMissed() throws Exception {
         Candidacy leader = one.candidacy(PATH + "/instances").start();
         Leadership dead = leader.nextLeadership().get();
-        new BlockingRequests(two).make(PATH + "/runs", new byte[0]);
-        new BlockingRequests(two).make(PATH + "/since", now.toString().getBytes(StandardCharsets.UTF_8));
+        new BlockingRequests(Internals.of(two)).make(PATH + "/runs", new byte[0]);
+        new BlockingRequests(Internals.of(two))
+                .make(PATH + "/since", now.toString().getBytes(StandardCharsets.UTF_8));
         dailyAt(3, session).missedRuns(ScheduledJob.MissedRuns.NONE).start(recorded);
         awaitFollower();
         now = hour(3).plusSeconds(8);

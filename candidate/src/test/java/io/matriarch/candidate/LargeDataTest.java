@@ -47,7 +47,7 @@ class LargeDataTest extends TwoSessions {
     }
 
     private void fill(String parent, int count, String prefix) throws Exception {
-        BlockingRequests calls = new BlockingRequests(two);
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
         calls.make(parent, new byte[0]);
         for (int from = 0; from < count; from += 500) {
             calls.multi(IntStream.range(from, Math.min(count, from + 500))
@@ -70,7 +70,7 @@ class LargeDataTest extends TwoSessions {
         }
         assertThat(producer.remove("id1500")).isEqualTo(1);
         assertThat(producer.size()).isEqualTo(count - 1);
-        assertThat(new BlockingRequests(two).children("/q/items")).hasSize(QueueBacklog.CAPACITY + 1);
+        assertThat(new BlockingRequests(Internals.of(two)).children("/q/items")).hasSize(QueueBacklog.CAPACITY + 1);
         two.close(); // the consumer must refill the head by itself
 
         countRequests();
@@ -83,7 +83,7 @@ class LargeDataTest extends TwoSessions {
         }
         assertThat(requests.get() / count).as("requests per item").isLessThan(8);
         assertThat(consumer.take(Duration.ZERO)).isEmpty();
-        assertThat(new BlockingRequests(one).children("/q/items"))
+        assertThat(new BlockingRequests(Internals.of(one)).children("/q/items"))
                 .as("the backlog is gone")
                 .isEmpty();
     }
@@ -100,7 +100,10 @@ class LargeDataTest extends TwoSessions {
             });
         }
         await().atMost(TIMEOUT)
-                .until(() -> new BlockingRequests(two).children("/q/waiting").size() == consumers);
+                .until(() -> new BlockingRequests(Internals.of(two))
+                                .children("/q/waiting")
+                                .size()
+                        == consumers);
         countRequests();
         for (int i = 0; i < consumers; i++) {
             two.queue("/q").add("id" + i, new byte[0]);
@@ -188,7 +191,7 @@ class LargeDataTest extends TwoSessions {
                     .hasMessageContaining("jute.maxbuffer");
             assertThat(tree.awaitComplete(Duration.ZERO)).isFalse();
 
-            new BlockingRequests(two)
+            new BlockingRequests(Internals.of(two))
                     .multi(IntStream.range(0, 2000)
                             .mapToObj(i -> Op.delete("/big/items/" + longName + i, -1))
                             .toList())
@@ -269,7 +272,7 @@ class LargeDataTest extends TwoSessions {
         });
         one.watchContent("/t", content -> lengths.add(content.orElseThrow().length));
         assertThat(lengths.take()).isZero();
-        new BlockingRequests(two)
+        new BlockingRequests(Internals.of(two))
                 .multi(List.of(Op.setData("/t", new byte[1], -1)))
                 .isOk();
         assertThat(lengths.take()).isEqualTo(1);
@@ -277,7 +280,7 @@ class LargeDataTest extends TwoSessions {
 
         tree.close();
         await().atMost(TIMEOUT).until(() -> dataWatches.get() == 1);
-        new BlockingRequests(two)
+        new BlockingRequests(Internals.of(two))
                 .multi(List.of(Op.setData("/t", new byte[2], -1)))
                 .isOk();
         assertThat(lengths.take()).isEqualTo(2);

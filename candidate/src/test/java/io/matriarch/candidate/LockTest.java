@@ -58,7 +58,7 @@ class LockTest extends TwoSessions {
                 .sessionTimeout(Duration.ofSeconds(4))
                 .start()) {
             HeldLock held = session.lock("/lock").acquire();
-            ZooKeeper client = session.keeper().client();
+            ZooKeeper client = Internals.of(session).keeper().client();
             CompletableFuture<Boolean> wasSessionAlive =
                     held.whenReleased().thenApply(nothing -> client.getState().isAlive());
             proxy.close();
@@ -71,10 +71,10 @@ class LockTest extends TwoSessions {
     void deletedZnode_endsOnlyItsOwnLease() throws Exception {
         CompletableFuture<Code> present = new CompletableFuture<>();
         CompletableFuture<Code> missing = new CompletableFuture<>();
-        ZooKeeper client = new BlockingRequests(one).client();
-        one.execute(() -> {
-            one.services().renewals().confirm(client, "/missing", missing::complete);
-            one.services().renewals().confirm(client, "/zookeeper", present::complete);
+        ZooKeeper client = new BlockingRequests(Internals.of(one)).client();
+        Internals.of(one).execute(() -> {
+            LeaseRenewals.of(Internals.of(one)).confirm(client, "/missing", missing::complete);
+            LeaseRenewals.of(Internals.of(one)).confirm(client, "/zookeeper", present::complete);
         });
         assertThat(List.of(missing.get(), present.get())).containsExactly(Code.NONODE, Code.OK);
     }

@@ -94,12 +94,13 @@ class LockWaitersTest extends TwoSessions {
         List<LockWaiters.Ticket> readers =
                 IntStream.range(0, 200).mapToObj(i -> waiters.joinShared("/rw")).toList();
         for (LockWaiters.Ticket reader : readers) {
-            assertThat(reader.awaitTurn(new TimeLimit(one, Duration.ZERO))).isTrue();
+            assertThat(reader.awaitTurn(new TimeLimit(Internals.of(one), Duration.ZERO)))
+                    .isTrue();
         }
 
         readers.get(0).queued();
 
-        assertThat(waiters.joinShared("/rw").awaitTurn(new TimeLimit(one, Duration.ZERO)))
+        assertThat(waiters.joinShared("/rw").awaitTurn(new TimeLimit(Internals.of(one), Duration.ZERO)))
                 .isFalse();
     }
 
@@ -112,12 +113,13 @@ class LockWaitersTest extends TwoSessions {
         LockWaiters.Ticket fifth = waiters.join("/lock");
         LockWaiters.Ticket sixth = waiters.join("/lock");
 
-        Future<Boolean> turn = threads.submit(() -> fifth.awaitTurn(new TimeLimit(one, Duration.ZERO)));
+        Future<Boolean> turn = threads.submit(() -> fifth.awaitTurn(new TimeLimit(Internals.of(one), Duration.ZERO)));
         admitted.get(0).close();
         assertThat(turn.get()).isTrue();
         admitted.get(1).queued();
-        assertThat(sixth.awaitTurn(new TimeLimit(one, Duration.ZERO))).isFalse();
-        assertThat(waiters.join("/other").awaitTurn(new TimeLimit(one, Duration.ZERO)))
+        assertThat(sixth.awaitTurn(new TimeLimit(Internals.of(one), Duration.ZERO)))
+                .isFalse();
+        assertThat(waiters.join("/other").awaitTurn(new TimeLimit(Internals.of(one), Duration.ZERO)))
                 .isTrue();
     }
 }

@@ -78,7 +78,7 @@ class LostWatchTest {
         Candidacy leader = other.candidacy("/race").start();
         String path = leader.awaitLeadership(TIMEOUT).orElseThrow().path();
         Candidacy next = waiting.candidacy("/race").start();
-        next.whenQueued().get();
+        next.delegate().whenQueued().get();
 
         unnoticed(path, leader::close);
 
@@ -88,9 +88,14 @@ class LostWatchTest {
     @Test
     void waitingCandidate_sendsOneRequestPerRecheck_andNoFurtherEvents() throws Exception {
         assertThat(other.candidacy("/race").start().awaitLeadership(TIMEOUT)).isPresent();
-        other.candidacy("/race").start().whenQueued().get();
+        other.candidacy("/race").start().delegate().whenQueued().get();
         List<CandidacyEvent> events = new CopyOnWriteArrayList<>();
-        waiting.candidacy("/race").listener(events::add).start().whenQueued().get();
+        waiting.candidacy("/race")
+                .listener(events::add)
+                .start()
+                .delegate()
+                .whenQueued()
+                .get();
         Polling.until(() -> server.watchedPaths("/race").stream()
                         .filter(path -> !path.equals("/race"))
                         .count()

@@ -131,7 +131,7 @@ class QueueRecoveryTest extends TwoSessions {
     /** Claims every item in the head as an earlier layout does, and returns the paths of the marks. */
     private List<String> markHead() throws Exception {
         List<String> marks = new ArrayList<>();
-        new BlockingRequests(two).make("/q/taken", EMPTY);
+        new BlockingRequests(Internals.of(two)).make("/q/taken", EMPTY);
         for (String name : QueueLayout.inOrder(operator.getChildren("/q/items", false))) {
             marks.add(operator.create("/q/taken/" + name, EMPTY, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL));
         }
@@ -141,7 +141,7 @@ class QueueRecoveryTest extends TwoSessions {
     @ParameterizedTest(name = "{0} claimed items")
     @ValueSource(ints = {60, 80})
     void headThatOldConsumersHaveFilled_growsFurther_orIsReported(int claimed) throws Exception {
-        new BlockingRequests(two).make("/q/items/backlog/0000000000", EMPTY);
+        new BlockingRequests(Internals.of(two)).make("/q/items/backlog/0000000000", EMPTY);
         operator.multi(IntStream.range(0, claimed)
                 .mapToObj(i -> Op.create(
                         "/q/items/" + QueueLayout.newPrefix(PADDING),
@@ -244,11 +244,11 @@ class QueueRecoveryTest extends TwoSessions {
     @Test
     void doneAfterTheClientGaveUpItsSession_freesTheMarkThatTheServersStillHold() throws Exception {
         two.queue("/q").add("a", EMPTY);
-        new BlockingRequests(one).create("/former-session", EMPTY, CreateMode.EPHEMERAL);
+        new BlockingRequests(Internals.of(one)).create("/former-session", EMPTY, CreateMode.EPHEMERAL);
         WorkQueue.Item item = take(one);
-        ZooKeeper former = one.keeper().client();
+        ZooKeeper former = Internals.of(one).keeper().client();
         proxy.dropRequest(ZooDefs.OpCode.closeSession);
-        one.execute(one.keeper()::renew);
+        Internals.of(one).execute(Internals.of(one).keeper()::renew);
         Polling.until(() -> !former.getState().isAlive());
         assertThat(item.done()).isFalse();
         assertThat(take(two).deliveries()).isEqualTo(2);
@@ -266,12 +266,13 @@ class QueueRecoveryTest extends TwoSessions {
                 session.queue("/q").add("before", EMPTY);
             }
             address.set(empty.address());
-            session.keeper().present().getTestable().injectSessionExpiration();
+            Internals.of(session).keeper().present().getTestable().injectSessionExpiration();
             session.queue("/q").add("after", EMPTY);
             assertThatThrownBy(() -> take(session)).hasMessageContaining("lost their data");
             assertThat(session.queue("/q").size()).isOne();
-            Polling.until(
-                    () -> new BlockingRequests(session).children("/q/taken").isEmpty());
+            Polling.until(() -> new BlockingRequests(Internals.of(session))
+                    .children("/q/taken")
+                    .isEmpty());
         }
     }
 
@@ -285,7 +286,7 @@ class QueueRecoveryTest extends TwoSessions {
                     one.queue("/q").take(Duration.ofMinutes(1)).orElseThrow().done());
         }
         threads.shutdown();
-        BlockingRequests calls = new BlockingRequests(two);
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
         Polling.until(() -> calls.children("/q/waiting").size() >= 32);
         assertThat(one.queue("/q").take(Duration.ofMillis(10))).isEmpty();
         for (int i = 0; i < count; i++) {

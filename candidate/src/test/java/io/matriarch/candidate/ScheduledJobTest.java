@@ -148,9 +148,9 @@ class ScheduledJobTest {
         CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
         job.complete(one.job(PATH, SCHEDULE, due -> job.get().close()));
         await().atMost(Duration.ofMinutes(1)).until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
-        await().atMost(Duration.ofMinutes(1))
-                .until(() ->
-                        new BlockingRequests(two).children(PATH + "/instances").isEmpty());
+        await().atMost(Duration.ofMinutes(1)).until(() -> new BlockingRequests(Internals.of(two))
+                .children(PATH + "/instances")
+                .isEmpty());
         assertThat(job.get().runs()).hasSize(1);
     }
 
@@ -163,7 +163,7 @@ class ScheduledJobTest {
             tokens.add(leadership.fencingToken());
             new CountDownLatch(1).await();
         };
-        new JobHistory(two, PATH).open(start);
+        new JobHistory(Internals.of(two), PATH).open(start);
         ScheduledJob first = one.job(PATH, schedule).start(endless);
         long firstToken = tokens.take();
         ScheduledJob second = two.job(PATH, schedule).retryAbandoned(1).start(endless);

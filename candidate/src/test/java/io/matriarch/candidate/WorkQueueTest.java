@@ -144,7 +144,7 @@ class WorkQueueTest extends TwoSessions {
         assertThat(again.deliveries()).as("counted across consumers").isEqualTo(deliveries + 1);
         again.retryAfter(Duration.ofHours(1));
         assertThat(queue.take(Duration.ZERO)).isEmpty();
-        assertThat(WorkQueue.backoffNanos(Integer.MAX_VALUE))
+        assertThat(PersistentQueue.backoffNanos(Integer.MAX_VALUE))
                 .isEqualTo(Duration.ofMinutes(1).toNanos());
     }
 
@@ -168,9 +168,9 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void abandonedReceipt_isSweptAfterAWeek() throws Exception {
-        BlockingRequests calls = new BlockingRequests(two);
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
         calls.make("/orders/receipts/receipt-of-a-crashed-process", new byte[0]);
-        Receipts receipts = new Receipts(two, "/orders/receipts");
+        Receipts receipts = new Receipts(Internals.of(two), "/orders/receipts");
         receipts.sweep(Instant.now().plus(Duration.ofDays(2)));
         assertThat(calls.children("/orders/receipts")).hasSize(1);
         receipts.sweep(Instant.now().plus(Duration.ofDays(8)));
@@ -190,7 +190,7 @@ class WorkQueueTest extends TwoSessions {
                 producer.queue("/orders").add(id + i, large);
             }
         }
-        BlockingRequests calls = new BlockingRequests(two);
+        BlockingRequests calls = new BlockingRequests(Internals.of(two));
         assertThat(calls.children("/orders/items/backlog")).hasSize(2);
         for (int i = 0; i < 5; i++) {
             WorkQueue.Item item = two.queue("/orders").take(TIMEOUT).orElseThrow();
@@ -204,7 +204,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void producerThatMayOnlyCreateItems_stillWorks_andIsWarned() throws Exception {
-        new BlockingRequests(two).make("/orders/items", new byte[0]);
+        new BlockingRequests(Internals.of(two)).make("/orders/items", new byte[0]);
         ZooKeeper admin = server.client();
         admin.setACL("/orders/items", Arrays.asList(new ACL(ZooDefs.Perms.CREATE, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
         admin.setACL("/orders", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
@@ -224,7 +224,7 @@ class WorkQueueTest extends TwoSessions {
     void foreignZnodeInTheBacklog_andAHeadOfClaimedItems_blockNothing() throws Exception {
         String id = "x".repeat(50_000);
         WorkQueue queue = one.queue("/orders");
-        new BlockingRequests(two).make("/orders/items/backlog/0000000000/foreign", new byte[0]);
+        new BlockingRequests(Internals.of(two)).make("/orders/items/backlog/0000000000/foreign", new byte[0]);
         for (int i = 0; i < 6; i++) {
             queue.add(id + i, bytes(""));
             assertThat(two.queue("/orders").take(TIMEOUT).orElseThrow().id().substring(id.length()))
@@ -235,7 +235,7 @@ class WorkQueueTest extends TwoSessions {
     @Test
     void idleConsumerThatIsPaused_doesNotBlockTheOthers() throws Exception {
         // The place of a consumer that is first in line and never reacts.
-        new BlockingRequests(two).create("/orders/waiting/0", new byte[0], CreateMode.EPHEMERAL);
+        new BlockingRequests(Internals.of(two)).create("/orders/waiting/0", new byte[0], CreateMode.EPHEMERAL);
         FutureTask<Optional<WorkQueue.Item>> waiting =
                 new FutureTask<>(() -> one.queue("/orders").take(TIMEOUT));
         new Thread(waiting).start();

@@ -1,0 +1,10 @@
+package io.matriarch.candidate;
+
+/** Gives tests in any package the implementation behind a public object. */
+public final class Internals {
+    private Internals() {}
+
+    public static Session of(ElectionSession session) {
+        return session.delegate();
+    }
+}
