@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles a session from its parts, starts it and closes it. Only the session's owner uses this class. Thread-safe. */
 final class ManagedSession implements DedicatedSession {
-    /** The default interval at which waiting recipes look for changes that no watch has reported. */
-    static final Duration RECHECK_INTERVAL = Rechecks.INTERVAL;
+    /** The default interval of {@link Rechecks}. At one request per check, 1,000 idle candidates cost 33 requests a second. */
+    static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
 
     private final ClientSettings client;
     private final ConnectString servers;

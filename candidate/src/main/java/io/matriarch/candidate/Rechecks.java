@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes waiting recipes check their state at a low rate, so that a lost watch delays them but never stops them. Thread-safe. */
 final class Rechecks {
-    /** At one request per check, 1,000 idle candidates cost 33 requests a second. */
-    static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final SessionKeeper keeper;
     private final SessionThread thread;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Names in the field, CLIENT-20.4, and their order. */
 class ContendersTest {
     private static String before(List<String> names, String name) {
-        return Contenders.of(names).before(name, CampaignSettings.ALL);
+        return Contenders.of(names).before(name, any -> true);
     }
 
     @Test
@@ -54,14 +54,14 @@ class ContendersTest {
     void priority_isReadFromTheNameInEveryLayoutThatHasOne() {
         UUID id = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
         for (Layout layout : Layout.values()) {
-            if (layout.naming().isProtected()) {
-                assertThat(ZnodeNaming.priorityOf(layout.naming().prefix(id, 42) + "0000000001"))
+            if (Internals.of(layout).isProtected()) {
+                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 42) + "0000000001"))
                         .as("%s", layout)
                         .isEqualTo(42);
-                assertThat(ZnodeNaming.priorityOf(layout.naming().prefix(id, 0) + "0000000001"))
+                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 0) + "0000000001"))
                         .as("%s", layout)
                         .isZero();
-                assertThat(layout.isNameOf(layout.naming().prefix(id, 42) + "0000000001"))
+                assertThat(layout.isNameOf(Internals.of(layout).prefix(id, 42) + "0000000001"))
                         .isTrue();
             }
         }

@@ -146,12 +146,10 @@ final class DataScenarios {
 
     /** Claims the only item as a consumer does when the head is full. Empty after an interrupt or a session expiry. */
     private static Optional<QueueClaim> claimInOverflow(FaultTrial trial) throws Exception {
-        QueueLayout layout = new QueueLayout(trial.root);
         String name = new BlockingRequests(Internals.of(trial.rival))
-                .children(layout.items())
+                .children(QueueInternals.itemsPath(trial.root))
                 .get(0);
-        return trial.attempt(() -> OverflowClaim.tryClaim(
-                        Internals.of(trial.victim), new BlockingRequests(Internals.of(trial.victim)), layout, name))
+        return trial.attempt(() -> QueueInternals.claimInOverflow(Internals.of(trial.victim), trial.root, name))
                 .flatMap(claim -> claim);
     }
 

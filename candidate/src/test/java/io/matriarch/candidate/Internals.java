@@ -7,4 +7,8 @@ public final class Internals {
     public static Session of(ElectionSession session) {
         return session.delegate();
     }
+
+    public static ZnodeNaming of(Layout layout) {
+        return layout.naming();
+    }
 }

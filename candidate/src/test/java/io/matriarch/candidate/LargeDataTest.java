@@ -63,14 +63,14 @@ class LargeDataTest extends TwoSessions {
 
     @Test
     void longQueue_keepsItsOrder_withShortListsAndConstantCost() throws Exception {
-        int count = 2 * QueueBacklog.CAPACITY + 200;
+        int count = 2 * QueueInternals.CAPACITY + 200;
         WorkQueue producer = two.queue("/q");
         for (int i = 0; i < count; i++) {
             producer.add("id" + i, new byte[] {(byte) i});
         }
         assertThat(producer.remove("id1500")).isEqualTo(1);
         assertThat(producer.size()).isEqualTo(count - 1);
-        assertThat(new BlockingRequests(Internals.of(two)).children("/q/items")).hasSize(QueueBacklog.CAPACITY + 1);
+        assertThat(new BlockingRequests(Internals.of(two)).children("/q/items")).hasSize(QueueInternals.CAPACITY + 1);
         two.close(); // the consumer must refill the head by itself
 
         countRequests();
@@ -165,7 +165,7 @@ class LargeDataTest extends TwoSessions {
             released.complete(null);
             assertThat(watch.awaitComplete(TIMEOUT)).isTrue();
             assertThat(watch.tree()).hasSize(15_004);
-            assertThat(most.get()).isLessThanOrEqualTo(ReadQueue.MAX_IN_FLIGHT);
+            assertThat(most.get()).isLessThanOrEqualTo(CacheInternals.MAX_READS_IN_FLIGHT);
         }
     }
 

@@ -111,7 +111,7 @@ final class LeadershipScenarios {
                 "each time has run once", () -> assertThat(started).containsExactlyInAnyOrderElementsOf(times));
         trial.eventually("each outcome is recorded", () -> assertThat(rival.runs())
                 .hasSize(3)
-                .allMatch(run -> run.outcome() != JobRun.Outcome.RUNNING && !JobRuns.isNotStarted(run))
+                .allMatch(run -> run.outcome() != JobRun.Outcome.RUNNING && !JobInternals.isNotStarted(run))
                 .allMatch(run -> run.outcome() != JobRun.Outcome.LEFT || trial.faults.hasExpired()));
         assertThat(trial.retry(victim::runs)).hasSize(3);
         trial.close(victim);

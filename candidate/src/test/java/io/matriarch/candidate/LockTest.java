@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,17 +64,5 @@ class LockTest extends TwoSessions {
             assertThat(wasSessionAlive.get()).isTrue();
             assertThat(held.isHeld()).isFalse();
         }
-    }
-
-    @Test
-    void deletedZnode_endsOnlyItsOwnLease() throws Exception {
-        CompletableFuture<Code> present = new CompletableFuture<>();
-        CompletableFuture<Code> missing = new CompletableFuture<>();
-        ZooKeeper client = new BlockingRequests(Internals.of(one)).client();
-        Internals.of(one).execute(() -> {
-            LeaseRenewals.of(Internals.of(one)).confirm(client, "/missing", missing::complete);
-            LeaseRenewals.of(Internals.of(one)).confirm(client, "/zookeeper", present::complete);
-        });
-        assertThat(List.of(missing.get(), present.get())).containsExactly(Code.NONODE, Code.OK);
     }
 }

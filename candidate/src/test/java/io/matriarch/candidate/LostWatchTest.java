@@ -116,7 +116,7 @@ class LostWatchTest {
                 .as("four requests span several intervals")
                 .isGreaterThan(2 * RECHECK.toNanos());
         assertThat(events).filteredOn(CandidacyEvent.Waiting.class::isInstance).hasSize(1);
-        assertThat(1000.0 / Rechecks.INTERVAL.toSeconds())
+        assertThat(1000.0 / ManagedSession.RECHECK_INTERVAL.toSeconds())
                 .as("requests a second of 1,000 candidates")
                 .isLessThan(50);
     }

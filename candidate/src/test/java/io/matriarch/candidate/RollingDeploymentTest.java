@@ -436,8 +436,7 @@ class RollingDeploymentTest {
         // The first multiple of this period since 1970 has just passed.
         Job after = start(Version.NEW).schedule(path, Duration.ofMillis(unscheduled.toEpochMilli()), due -> {});
         Polling.until(() -> observer.exists(path + "/next", false) != null);
-        assertThat(JobPosition.parse(new String(observer.getData(path + "/next", false, null), UTF_8))
-                        .next())
+        assertThat(JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8)))
                 .isAfter(Instant.now());
         assertThat(after.runs()).extracting(Run::due).doesNotContain(unscheduled);
     }

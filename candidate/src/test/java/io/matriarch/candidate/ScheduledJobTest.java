@@ -163,7 +163,7 @@ class ScheduledJobTest {
             tokens.add(leadership.fencingToken());
             new CountDownLatch(1).await();
         };
-        new JobHistory(Internals.of(two), PATH).open(start);
+        JobInternals.createHistory(Internals.of(two), PATH, start);
         ScheduledJob first = one.job(PATH, schedule).start(endless);
         long firstToken = tokens.take();
         ScheduledJob second = two.job(PATH, schedule).retryAbandoned(1).start(endless);
