@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.group.BarrierParty;
 import java.time.Duration;
 
 /**

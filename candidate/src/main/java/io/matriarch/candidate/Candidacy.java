@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.election.Candidate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

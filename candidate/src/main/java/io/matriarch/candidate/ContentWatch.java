@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.cache.ContentCache;
+
 /** Reports the content of one znode, across reconnects and session expiries. Its state belongs to the session's thread. */
 public final class ContentWatch implements AutoCloseable, SessionCallbacks {
     private final ContentCache cache;

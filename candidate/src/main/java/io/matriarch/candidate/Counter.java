@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.counter.SharedCounter;
+
 /**
  * A number that processes share. Its znode holds 8 bytes in the format of Curator's DistributedAtomicLong, so both can use the same
  * counter. Each addition is applied exactly once, even if its reply is lost or the session expires. Thread-safe.

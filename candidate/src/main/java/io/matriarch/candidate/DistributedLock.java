@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.lock.QueuedLock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.election.LeaderTracker;
+import io.matriarch.candidate.internal.znode.Limits;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;

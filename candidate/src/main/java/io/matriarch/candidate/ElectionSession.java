@@ -1,5 +1,23 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.cache.ContentCache;
+import io.matriarch.candidate.internal.cache.TreeCache;
+import io.matriarch.candidate.internal.client.ClientSettings;
+import io.matriarch.candidate.internal.counter.SharedCounter;
+import io.matriarch.candidate.internal.discovery.ServiceRegistry;
+import io.matriarch.candidate.internal.discovery.ZnodeKeeper;
+import io.matriarch.candidate.internal.group.BarrierParty;
+import io.matriarch.candidate.internal.group.GroupMembership;
+import io.matriarch.candidate.internal.job.JobInstance;
+import io.matriarch.candidate.internal.lock.OrderedLocks;
+import io.matriarch.candidate.internal.lock.Permits;
+import io.matriarch.candidate.internal.lock.QueuedLock;
+import io.matriarch.candidate.internal.queue.PersistentQueue;
+import io.matriarch.candidate.internal.session.ManagedSession;
+import io.matriarch.candidate.internal.session.WarningLimiter;
+import io.matriarch.candidate.internal.will.WillKeeper;
+import io.matriarch.candidate.internal.will.WitnessSelector;
+import io.matriarch.candidate.internal.znode.Limits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.group.GroupMembership;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.cache.MemberCache;
+
 /** Tracks the members under a path. Its state belongs to the session's thread. */
 public final class GroupWatch implements AutoCloseable, SessionCallbacks {
     private final MemberCache cache;

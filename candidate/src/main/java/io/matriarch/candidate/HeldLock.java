@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.lock.LockGrant;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.Op;
 

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.lock.LockGrant;
+import io.matriarch.candidate.internal.lock.OrderedLocks;
 import java.util.List;
 import org.apache.zookeeper.Op;
 

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.discovery.ZnodeKeeper;
+
 /**
  * An ephemeral znode at a fixed path that is recreated after a session expiry or a deletion. If another session owns the path, this one
  * waits until that znode is gone. Thread-safe.

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
+
 /**
  * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). All candidates under one
  * path must use the same layout. In every layout, the sequence number decides the order. Locks have a {@link LockLayout}.

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
+
 /**
  * The naming scheme of a lock's znodes. It lets a fleet move from another library one instance at a time. All users of a path must use the
  * same layout, or they do not exclude each other.

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.lock.OrderedLocks;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,5 +1,8 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.lock.QueuedLock;
+import io.matriarch.candidate.internal.session.Session;
+
 /**
  * A fair lock for many readers or one writer. A reader waits only for the writers that are ahead of it in the queue. Thread-safe.
  *

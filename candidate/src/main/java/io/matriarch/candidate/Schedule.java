@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.job.Cron;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

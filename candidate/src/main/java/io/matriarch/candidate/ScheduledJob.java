@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.job.JobInstance;
+import io.matriarch.candidate.internal.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.discovery.ServiceRegistry;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,5 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.share.ShareInstance;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.client.TlsHandshake;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.cache.TreeCache;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Set;

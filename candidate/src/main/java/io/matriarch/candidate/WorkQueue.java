@@ -1,5 +1,8 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.queue.PersistentQueue;
+import io.matriarch.candidate.internal.queue.QueueClaim;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.watch.IWatchManager;
 
 /** Apache's real server in this process, on a free port. */
-final class ApacheServer implements AutoCloseable {
+public final class ApacheServer implements AutoCloseable {
     private static final int TICK_MILLIS = 500;
 
     static {
@@ -32,12 +32,12 @@ final class ApacheServer implements AutoCloseable {
         this.connections = connections;
     }
 
-    static ApacheServer start(Path directory) throws Exception {
+    public static ApacheServer start(Path directory) throws Exception {
         return start(directory, 20 * TICK_MILLIS);
     }
 
     /** @param longestMillis that a session may live without a sign of life */
-    static ApacheServer start(Path directory, int longestMillis) throws Exception {
+    public static ApacheServer start(Path directory, int longestMillis) throws Exception {
         return start(directory, longestMillis, 0);
     }
 
@@ -51,21 +51,21 @@ final class ApacheServer implements AutoCloseable {
         return new ApacheServer(server, connections);
     }
 
-    int port() {
+    public int port() {
         return connections.getLocalPort();
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + port();
     }
 
     /** A plain client, to look and to change things from outside. */
-    ZooKeeper client() throws Exception {
+    public ZooKeeper client() throws Exception {
         return new ZooKeeper(address(), 10_000, event -> {});
     }
 
     /** The paths at or below {@code root} that have a watch of any kind on the server. */
-    Set<String> watchedPaths(String root) throws ReflectiveOperationException {
+    public Set<String> watchedPaths(String root) throws ReflectiveOperationException {
         Set<String> paths = new TreeSet<>();
         for (String name : List.of("dataWatches", "childWatches")) {
             Field field = DataTree.class.getDeclaredField(name);
@@ -90,7 +90,7 @@ final class ApacheServer implements AutoCloseable {
     }
 
     /** As when the session's timeout has passed. */
-    void expire(long sessionId) {
+    public void expire(long sessionId) {
         server.closeSession(sessionId);
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.ByteBuffer;
 import java.util.Collections;

@@ -3,6 +3,9 @@ package io.matriarch.candidate;
 import static io.matriarch.candidate.FaultTrial.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.queue.QueueClaim;
+import io.matriarch.candidate.internal.queue.QueueInternals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.matriarch.candidate.internal.znode.Contenders;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 import java.util.List;

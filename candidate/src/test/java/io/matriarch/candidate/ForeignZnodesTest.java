@@ -2,6 +2,8 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.election.ForeignZnodes;
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

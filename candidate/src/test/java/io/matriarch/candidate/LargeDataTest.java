@@ -4,6 +4,9 @@ import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.cache.CacheInternals;
+import io.matriarch.candidate.internal.queue.QueueInternals;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.job.JobInternals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.session.ManagedSession;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Duration;

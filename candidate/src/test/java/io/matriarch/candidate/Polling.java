@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Waits for a condition that has no notification, by default up to 30 seconds. */
-final class Polling {
+public final class Polling {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -20,22 +20,22 @@ final class Polling {
     private Polling() {}
 
     /** Code that throws an AssertionError until the condition holds. */
-    interface Assertion {
+    public interface Assertion {
         void check() throws Exception;
     }
 
     /** Awaitility without its default handler for uncaught exceptions, which would catch those that concurrent tests throw on purpose. */
-    static ConditionFactory await() {
+    public static ConditionFactory await() {
         return Awaitility.await().dontCatchUncaughtExceptions();
     }
 
-    static void until(Callable<Boolean> condition) throws Exception {
+    public static void until(Callable<Boolean> condition) throws Exception {
         assertThat(poll(TIMEOUT, condition, holds -> holds))
                 .as("awaited condition")
                 .isTrue();
     }
 
-    static void untilAsserted(Assertion assertion) throws Exception {
+    public static void untilAsserted(Assertion assertion) throws Exception {
         untilAsserted(TIMEOUT, assertion);
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.job.JobInternals;
 import io.matriarch.candidate.rolling.Application;
 import io.matriarch.candidate.rolling.Application.Candidate;
 import io.matriarch.candidate.rolling.Application.Claim;

@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.job.JobInternals;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Clock;

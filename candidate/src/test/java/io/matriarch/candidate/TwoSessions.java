@@ -7,14 +7,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For tests of what two processes share: a session each on Apache's real server, the first over a proxy that can be cut. */
-abstract class TwoSessions {
+public abstract class TwoSessions {
     @TempDir
     private Path directory;
 
-    ApacheServer server;
-    ClientProxy proxy;
-    ElectionSession one;
-    ElectionSession two;
+    public ApacheServer server;
+    public ClientProxy proxy;
+    public ElectionSession one;
+    public ElectionSession two;
 
     @BeforeEach
     final void start() throws Exception {

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.will.MortalCandidate;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 

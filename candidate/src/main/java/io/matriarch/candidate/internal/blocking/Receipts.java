@@ -1,0 +1,85 @@
+package io.matriarch.candidate.internal.blocking;
+
+import io.matriarch.candidate.internal.session.Session;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * Applies a transaction exactly once although its reply may be lost. The transaction also creates a receipt, a znode with a unique name, so
+ * a retry fails if an earlier attempt was applied. The receipt is persistent and thus settles the question after a session expiry too.
+ *
+ * <p>The caller deletes its receipt at once. One that a crash has left behind is deleted by a later caller.
+ */
+public final class Receipts {
+    /** Far longer than any outage that a caller sits out, and than any plausible clock error. */
+    static final Duration ABANDONED_AFTER = Duration.ofDays(7);
+    /** One call in this many looks for abandoned receipts. */
+    private static final int SWEEP_ODDS = 1000;
+
+    private static final String PREFIX = "receipt-";
+
+    private final Session session;
+    private final BlockingRequests calls;
+    private final String parent;
+
+    public Receipts(Session session, String parent) {
+        this.session = session;
+        this.calls = new BlockingRequests(session);
+        this.parent = parent;
+    }
+
+    /** Returns whether the transaction was applied. Throws unless it was or failed with one of the {@code expected} codes. */
+    public boolean apply(Op op, Code... expected) throws KeeperException, InterruptedException {
+        return apply(List.of(op), expected);
+    }
+
+    public boolean apply(List<Op> ops, Code... expected) throws KeeperException, InterruptedException {
+        if (ThreadLocalRandom.current().nextInt(SWEEP_ODDS) == 0) {
+            sweep(Instant.now());
+        }
+        String receipt = parent + "/" + PREFIX + UUID.randomUUID();
+        List<Op> all = new ArrayList<>();
+        all.add(Op.create(receipt, new byte[0], session.acl(), CreateMode.PERSISTENT));
+        all.addAll(ops);
+        boolean mayExist = true;
+        try {
+            BlockingRequests.Outcome outcome = calls.multi(all);
+            while (outcome.failedAt(0, Code.NONODE)) {
+                calls.make(parent, new byte[0]);
+                outcome = calls.multi(all);
+            }
+            mayExist = outcome.code() == Code.OK || outcome.failedAt(0, Code.NODEEXISTS);
+            return mayExist || outcome.isOk(expected);
+        } finally {
+            if (mayExist) {
+                session.services().cleanup().deleteUnique(receipt);
+            }
+        }
+    }
+
+    /** Deletes the receipts that are abandoned at {@code now}. */
+    public void sweep(Instant now) throws InterruptedException {
+        try {
+            for (String name : calls.children(parent)) {
+                Stat stat = name.startsWith(PREFIX) ? calls.exists(parent + "/" + name) : null;
+                if (stat != null
+                        && Instant.ofEpochMilli(stat.getCtime())
+                                .plus(ABANDONED_AFTER)
+                                .isBefore(now)) {
+                    session.services().cleanup().deleteUnique(parent + "/" + name);
+                }
+            }
+        } catch (KeeperException e) {
+            // A client that may only write leaves the sweep to others.
+        }
+    }
+}

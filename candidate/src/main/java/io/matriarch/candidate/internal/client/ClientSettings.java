@@ -1,0 +1,183 @@
+package io.matriarch.candidate.internal.client;
+
+import io.matriarch.candidate.ClientFactory;
+import io.matriarch.candidate.LastWill;
+import io.matriarch.candidate.internal.FipsMode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
+
+/** The settings and credentials from which a session creates a ZooKeeper client for each session. */
+public final class ClientSettings {
+    private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
+
+    /** The client's connect and read timeouts are fractions of the session timeout. Below this they are too short to connect. */
+    private static final Duration SHORTEST = Duration.ofMillis(100);
+
+    /** The client computes 4/3 of the timeout in milliseconds, which must fit into an int. */
+    private static final Duration LONGEST = Duration.ofDays(6);
+
+    private final String connectString;
+    private int timeoutMillis = 10_000;
+    private @Nullable Supplier<? extends @Nullable HostProvider> hosts;
+    private @Nullable ZKClientConfig settings;
+    private @Nullable ClientFactory factory;
+
+    /** Wraps the user's HostProvider for the current session. */
+    private volatile @Nullable RecordingHostProvider seenHosts;
+
+    /** Each element adds one set of credentials to a client. */
+    private final List<Consumer<ZooKeeper>> credentials = new ArrayList<>();
+
+    public ClientSettings(String connectString) {
+        this.connectString = connectString;
+    }
+
+    public String connectString() {
+        return connectString;
+    }
+
+    public int timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    /** Sets the session timeout. Throws IllegalArgumentException if it is out of range. */
+    public void timeout(Duration timeout) {
+        Objects.requireNonNull(timeout, "timeout");
+        if (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException("the session timeout must be 100 ms to 6 days, not " + timeout);
+        }
+        timeoutMillis = Math.toIntExact(timeout.toMillis());
+    }
+
+    /** Returns a copy of the ACL. Throws IllegalArgumentException if it is empty. */
+    public static List<ACL> checked(List<ACL> acl) {
+        if (acl.isEmpty()) {
+            throw new IllegalArgumentException("the ACL is empty: add at least one entry");
+        }
+        return List.copyOf(acl);
+    }
+
+    public void hosts(Supplier<? extends @Nullable HostProvider> provider) {
+        hosts = provider;
+    }
+
+    public void settings(ZKClientConfig given) {
+        settings = given;
+    }
+
+    public void factory(ClientFactory given) {
+        factory = given;
+    }
+
+    public void add(String scheme, byte[] secret) {
+        byte[] own = Objects.requireNonNull(secret, "credentials").clone();
+        credentials.add(client -> client.addAuthInfo(scheme, own));
+    }
+
+    /**
+     * Returns the servers of the connect string. There may be none if a provider or factory chooses them.
+     *
+     * @throws IllegalArgumentException if no server is configured, or the settings conflict
+     */
+    public ConnectString servers() {
+        if (factory != null && (hosts != null || settings != null)) {
+            throw new IllegalArgumentException("a ClientFactory cannot be combined with hosts or clientConfig");
+        }
+        ConnectString servers = ConnectString.parse(connectString, settingsInForce());
+        if (servers.isEmpty() && hosts == null && factory == null) {
+            throw new IllegalArgumentException(
+                    "'" + connectString + "' contains no server; expected host:port,host:port");
+        }
+        return servers;
+    }
+
+    /** Throws IllegalArgumentException if the client could never log in. The settings of a factory's clients are not known yet. */
+    public void requireUsableLogin() {
+        String obstacle = factory == null ? loginObstacle(settingsInForce()) : null;
+        if (obstacle != null) {
+            throw new IllegalArgumentException(obstacle);
+        }
+    }
+
+    /** Returns why a client with {@code settings} cannot log in; null if there is no known reason. */
+    public static @Nullable String loginObstacle(ZKClientConfig settings) {
+        return FipsMode.obstacle(
+                settings, "set zookeeper.fips-mode=false in the client configuration or as a system property");
+    }
+
+    /** Returns a probe that finds out why no server is reachable. It may block for some seconds. */
+    public Supplier<String> cause(ConnectString servers) {
+        if (hosts != null) {
+            return () -> "no server from the HostProvider opens a session";
+        }
+        return factory == null || !servers.isEmpty()
+                ? servers::diagnose
+                : () -> "no client from the ClientFactory gets a session";
+    }
+
+    private ZKClientConfig settingsInForce() {
+        ZKClientConfig given = settings;
+        return given == null ? new ZKClientConfig() : given;
+    }
+
+    public ZooKeeper newClient(Watcher watcher) throws IOException {
+        return authenticated(made(watcher, seen -> seenHosts = seen));
+    }
+
+    /** A client for a short side task. The last will does not cover it. */
+    public ZooKeeper newTemporaryClient(Watcher watcher) throws IOException {
+        return authenticated(made(watcher, seen -> {}));
+    }
+
+    private ZooKeeper authenticated(ZooKeeper client) throws IOException {
+        if (!client.getState().isAlive()) {
+            throw new IOException("the ClientFactory returned a client that is closed; each session needs a new one");
+        }
+        credentials.forEach(one -> one.accept(client));
+        return client;
+    }
+
+    private ZooKeeper made(Watcher watcher, Consumer<RecordingHostProvider> hostsInUse) throws IOException {
+        ClientFactory own = factory;
+        if (own != null) {
+            return own.newClient(connectString, timeoutMillis, watcher);
+        }
+        ZKClientConfig inForce = settingsInForce();
+        if (inForce.getBoolean(ZKClientConfig.SECURE_CLIENT)
+                && inForce.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
+            // Compat: the client's default socket ignores the TLS setting and would send plaintext.
+            inForce.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
+        }
+        Supplier<? extends @Nullable HostProvider> chosen = hosts;
+        HostProvider provider = chosen == null ? null : chosen.get();
+        if (provider == null) {
+            return new ZooKeeper(connectString, timeoutMillis, watcher, inForce);
+        }
+        RecordingHostProvider seen = new RecordingHostProvider(provider);
+        hostsInUse.accept(seen);
+        return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, inForce);
+    }
+
+    /** Returns the last will for the session of {@code client}. */
+    public LastWill willOf(ZooKeeper client, List<InetSocketAddress> named) {
+        RecordingHostProvider seen = seenHosts;
+        return new LastWill(
+                client.getSessionId(),
+                client.getSessionPasswd(),
+                client.getSessionTimeout(),
+                seen == null ? named : seen.seen(),
+                client.getClientConfig().getBoolean(ZKClientConfig.SECURE_CLIENT));
+    }
+}

@@ -1,0 +1,97 @@
+package io.matriarch.candidate.internal.client;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/** A parsed connect string: the server addresses and the chroot. */
+public final class ConnectString {
+    private static final int TIMEOUT_MILLIS = 1000;
+
+    /** The maximum number of addresses to probe, which bounds the time of a diagnosis. */
+    private static final int MOST = 7;
+
+    private final List<InetSocketAddress> addresses;
+    private final String chroot;
+    private final ZKClientConfig settings;
+
+    private ConnectString(List<InetSocketAddress> addresses, String chroot, ZKClientConfig settings) {
+        this.addresses = addresses;
+        this.chroot = chroot;
+        this.settings = settings;
+    }
+
+    /**
+     * Parses a connect string as ZooKeeper's client does.
+     *
+     * @param settings the client's configuration
+     * @throws IllegalArgumentException if the string is invalid
+     */
+    static ConnectString parse(String connectString, ZKClientConfig settings) {
+        try {
+            ConnectStringParser parsed = new ConnectStringParser(connectString);
+            String chroot = parsed.getChrootPath();
+            return new ConnectString(List.copyOf(parsed.getServerAddresses()), chroot == null ? "" : chroot, settings);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "'" + connectString
+                            + "' is not a valid connect string; expected host:port,host:port, or"
+                            + " host:port,host:port/path: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    boolean isEmpty() {
+        return addresses.isEmpty();
+    }
+
+    public List<InetSocketAddress> addresses() {
+        return addresses;
+    }
+
+    /** The chroot, or an empty string. */
+    public String chroot() {
+        return chroot;
+    }
+
+    /** Connects to each address and describes the result. May block for some seconds. */
+    String diagnose() {
+        return String.join(
+                "; ", addresses.stream().limit(MOST).map(this::diagnoseAddress).toList());
+    }
+
+    private String diagnoseAddress(InetSocketAddress named) {
+        String address = named.getHostString() + ":" + named.getPort();
+        InetSocketAddress resolved = new InetSocketAddress(named.getHostString(), named.getPort());
+        if (resolved.isUnresolved()) {
+            return "the host name " + named.getHostString() + " cannot be resolved";
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(resolved, TIMEOUT_MILLIS);
+            if (TlsHandshake.isWanted(settings)) {
+                // Compat: ZooKeeper's client checks the certificate against the name that an IP address resolves to.
+                String why = TlsHandshake.whyNot(socket, resolved.getHostName(), settings);
+                return address
+                        + (why == null
+                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old"
+                                        + " leases after a restore?)"
+                                : ": " + why);
+            }
+            return address
+                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old"
+                    + " leases after a restore? is TLS on one side only?)";
+        } catch (ConnectException e) {
+            return address + " refuses connections";
+        } catch (SocketTimeoutException e) {
+            return address + " does not respond";
+        } catch (IOException e) {
+            return address + ": " + e.getMessage();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.matriarch.candidate.internal.counter;
+
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.blocking.LockWaiters;
+import io.matriarch.candidate.internal.blocking.Receipts;
+import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+
+/** A number in one znode. Each addition is a versioned write with a {@linkplain Receipts receipt}. Thread-safe. */
+public final class SharedCounter {
+    private final Session session;
+    private final CounterVersions versions;
+    private final BlockingRequests calls;
+    private final Receipts receipts;
+    private final String path;
+
+    public SharedCounter(Session session, String path) {
+        this.session = session;
+        this.versions = CounterVersions.of(session);
+        this.calls = new BlockingRequests(session);
+        this.receipts = new Receipts(session, path);
+        this.path = path;
+    }
+
+    /** Returns the current value, which is 0 before the first addition. */
+    public long get() throws InterruptedException {
+        try {
+            return read().map(this::valueOf).orElse(0L);
+        } catch (KeeperException e) {
+            throw refused(e);
+        }
+    }
+
+    /** Adds {@code number}, which may be negative, and returns the sum. */
+    public long add(long number) throws InterruptedException {
+        // Concurrent additions would invalidate each other's reads, at a cost that grows with the square of their
+        // number.
+        try (LockWaiters.Ticket ticket = LockWaiters.of(session).join("add " + path, 1)) {
+            ticket.awaitTurn(TimeLimit.none(session));
+            while (true) {
+                BlockingRequests.Znode current = read().orElse(null);
+                if (current == null) {
+                    calls.make(path, new byte[Long.BYTES]);
+                    continue;
+                }
+                long sum = valueOf(current) + number;
+                byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
+                if (receipts.apply(Op.setData(path, content, current.stat().getVersion()), Code.BADVERSION)) {
+                    versions.remember(
+                            path, CounterVersions.Version.of(current.stat()).next());
+                    return sum;
+                }
+            }
+        } catch (KeeperException e) {
+            throw refused(e);
+        }
+    }
+
+    /** Warns if the counter has gone back, because its numbers are often used as unique IDs. */
+    private Optional<BlockingRequests.Znode> read() throws KeeperException, InterruptedException {
+        CounterVersions.Version known = versions.latest(path); // before the read, which then cannot be older
+        Optional<BlockingRequests.Znode> znode = calls.read(path);
+        Optional<CounterVersions.Version> found = znode.map(one -> CounterVersions.Version.of(one.stat()));
+        if (known != null && found.filter(version -> version.follows(known)).isEmpty()) {
+            versions.forget(path);
+            session.warn("The counter at " + path
+                    + " has lost additions, because it was deleted or the servers' data was restored or lost."
+                    + " It continues from " + znode.map(this::valueOf).orElse(0L)
+                    + ", and may return numbers that it has returned before.");
+        }
+        found.ifPresent(version -> versions.remember(path, version));
+        return znode;
+    }
+
+    private long valueOf(BlockingRequests.Znode znode) {
+        byte[] content = znode.content();
+        if (content.length != 0 && content.length != Long.BYTES) {
+            throw new IllegalStateException(path + " contains " + content.length + " bytes; a counter must have 8");
+        }
+        return content.length == 0 ? 0 : ByteBuffer.wrap(content).getLong();
+    }
+
+    private IllegalStateException refused(KeeperException e) {
+        return new IllegalStateException("accessing the counter at " + path + ": " + ResultCodes.text(e.code()), e);
+    }
+}

@@ -1,0 +1,545 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.Problem;
+import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.znode.Contenders;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import io.matriarch.candidate.internal.znode.ZnodePaths;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.zookeeper.KeeperException.Code;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of one candidacy. It consumes events and produces effects, has no thread or socket, and is not thread-safe.
+ *
+ * <p>A candidate creates the parent znodes and its {@linkplain OwnZnode own znode}, and lists the candidates (CLIENT-20.1). If it is first,
+ * it reads and confirms its znode, and leads ({@link Tenure}). Otherwise it watches its predecessor. After any later event it lists again.
+ * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock.
+ *
+ * <p>A leadership expires unless it is confirmed. Its end is always reported before any effect that lets another candidate lead.
+ */
+final class Campaign {
+    /** The delay before a failed operation is retried, unless a lost connection caused the failure. */
+    static final long RETRY_MILLIS = 1000;
+
+    /** The time that a candidate stays out of the election when it cannot lead. */
+    private static final long REST_MILLIS = 10_000;
+
+    private enum Intent {
+        /** Take part, and lead when first in the queue. */
+        STAND,
+        /** Delete the znode, pause, and rejoin. */
+        RESIGN,
+        /** Hand the leadership to a named candidate, and rejoin behind it. */
+        STEP_ASIDE,
+        /** Delete the znode and finish. */
+        LEAVE
+    }
+
+    private final CampaignSettings settings;
+    private final Outbox outbox = new Outbox();
+    private final OwnZnode own;
+    private final Tenure tenure;
+    private final QueuePosition place;
+    private final CampaignEvent.Handler handler = new EventHandler();
+
+    /** The time of the current step, in monotonic nanoseconds. */
+    private long now;
+
+    private Intent intent = Intent.STAND;
+    private boolean isFinished;
+    private boolean isConnected;
+
+    /** 0 while there is no session. */
+    private long sessionId;
+
+    private int timeoutMillis;
+    private long retryAtNanos = Deadline.NEVER;
+
+    /** The time at which a candidate that resigned rejoins, or NEVER if it is not pausing. */
+    private long restUntilNanos = Deadline.NEVER;
+
+    private long restNanos;
+    private @Nullable String successor;
+    /** The last failure, until the candidate leads, waits for its turn or pauses on request. */
+    private @Nullable Problem problem;
+    /** Whether the znode is being withdrawn because the candidate may not read it. */
+    private boolean isUnreadable;
+
+    /**
+     * Creates a campaign that has no session yet.
+     *
+     * @param ids supplies unique ids for znode names
+     * @param clock monotonic nanoseconds, used by leases to check for expiry
+     */
+    Campaign(CampaignSettings settings, Supplier<UUID> ids, LongSupplier clock) {
+        this.settings = settings;
+        this.own = new OwnZnode(settings, ids, outbox);
+        this.tenure = new Tenure(outbox, clock);
+        this.place = new QueuePosition(settings, outbox, tenure);
+    }
+
+    /**
+     * Processes one event and returns its effects. The list is valid until the next call. {@code nowNanos} is monotonic, and must not be
+     * later than the time at which the effects are started.
+     */
+    List<CampaignEffect> step(long nowNanos, CampaignEvent event) {
+        now = nowNanos;
+        outbox.open();
+        if (!isFinished) {
+            // Checked before the event, so that a late confirmation cannot revive an expired lease.
+            endLapsedLease();
+            if (!(event instanceof CampaignEvent.Reply answer) || outbox.isAwaited(answer.generation())) {
+                event.dispatchTo(handler);
+            }
+            if (settings.aim() == CampaignGoal.LEAD_ONCE && tenure.hasLed() && tenure.lease() == null) {
+                close();
+            }
+        }
+        return outbox.effects();
+    }
+
+    /** The monotonic time at which TimePassed is due, or {@link Deadline#NEVER}. */
+    long deadlineNanos() {
+        return isFinished
+                ? Deadline.NEVER
+                : Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
+    }
+
+    /** Whether the candidacy has ended. All later events are ignored. */
+    boolean isFinished() {
+        return isFinished;
+    }
+
+    /** The current lease, or null after its end has been reported. */
+    @Nullable
+    Lease lease() {
+        return tenure.lease();
+    }
+
+    /** The znode whose deletion this candidate has to notice: its predecessor's, or its own. Null while it leads or is not in the queue. */
+    @Nullable
+    String awaitedPath() {
+        return tenure.lease() == null ? place.watchedPath() : null;
+    }
+
+    /** Why this candidate cannot take part, or null. */
+    @Nullable
+    Problem problem() {
+        return isFinished ? null : problem;
+    }
+
+    private final class EventHandler implements CampaignEvent.Handler {
+        @Override
+        public void on(CampaignEvent.Connected event) {
+            sessionId = event.sessionId();
+            timeoutMillis = event.timeoutMillis();
+            isConnected = true;
+            outbox.notifyListener(new CandidacyEvent.Connected(sessionId));
+            // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a sync.
+            list(own.isUncertain());
+        }
+
+        @Override
+        public void on(CampaignEvent.Disconnected event) {
+            problem = null; // the session reports the outage
+            isConnected = false;
+            tenure.disconnected();
+            retryAtNanos = Deadline.NEVER;
+            outbox.ignorePendingReplies();
+            outbox.notifyListener(new CandidacyEvent.Disconnected());
+        }
+
+        @Override
+        public void on(CampaignEvent.SessionExpired event) {
+            tenure.end("the session expired");
+            outbox.notifyListener(new CandidacyEvent.SessionLost(sessionId));
+            isConnected = false;
+            tenure.disconnected();
+            tenure.forget();
+            own.sessionEnded(sessionId);
+            sessionId = 0;
+            outbox.ignorePendingReplies();
+            place.leave();
+            retryAtNanos = Deadline.NEVER;
+            if (!isGoneAsIntended()) {
+                takePart();
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.ParentCreated event) {
+            switch (event.code()) {
+                case OK, NODEEXISTS -> own.parentCreated();
+                case UNIMPLEMENTED -> own.containersNotOffered();
+                case NONODE -> {
+                    if (!own.createAboveParent()) {
+                        refused("creating " + own.parent() + ": " + ResultCodes.rootMissing(settings.chroot()), false);
+                    }
+                }
+                default -> failed(event.code(), "creating " + own.parent());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.NodeCreated event) {
+            own.created(event.code(), event.path(), sessionId);
+            switch (event.code()) {
+                case OK -> list(false);
+                // The server may have deleted the empty container in the meantime.
+                case NONODE -> own.createWithParents();
+                default -> failed(event.code(), "creating a candidate under " + settings.parent());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.OwnFound event) {
+            switch (event.code()) {
+                case OK -> {
+                    own.found(event.path(), sessionId);
+                    list(false);
+                }
+                case UNIMPLEMENTED -> {
+                    outbox.notifyListener(
+                            CandidacyEvent.Warning.of("cannot determine whether a znode was created under "
+                                    + settings.parent() + " (the server is older than 3.6); opening a new session"));
+                    outbox.add(new CampaignEffect.RenewSession());
+                }
+                default -> failed(event.code(), "searching for this candidate's znode under " + settings.parent());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.Listed event) {
+            switch (event.code()) {
+                case OK -> found(Contenders.of(event.names()));
+                case NONODE -> missing(own::createWithParents);
+                default -> failed(event.code(), "listing " + settings.parent());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.OwnNodeRead event) {
+            if (event.code() == Code.NONODE) {
+                list(false);
+            } else if (event.code() == Code.NOAUTH) {
+                withdrawUnreadable("reading " + own.path());
+            } else if (event.code() != Code.OK) {
+                failed(event.code(), "reading " + own.path());
+            } else if (event.ephemeralOwner() != sessionId && !settings.naming().isProtected()) {
+                missing(own::create); // the parent was recreated, and another candidate has got the same name
+            } else if (event.ephemeralOwner() != sessionId) {
+                tenure.end("its znode belongs to another session");
+                retryLater(own.path() + " belongs to session 0x" + Long.toHexString(event.ephemeralOwner())
+                        + ", not to 0x" + Long.toHexString(sessionId));
+            } else {
+                tenure.read(own.path(), event.czxid());
+                problem = settings.aim() == CampaignGoal.BE_THERE ? null : problem;
+                if (place.isWatched(own.path())) {
+                    tenure.becomeEligible(now, sessionId, timeoutMillis);
+                }
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.PredecessorRead event) {
+            switch (event.code()) {
+                case OK -> {
+                    problem = null;
+                    outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), place.watched()));
+                    if (!tenure.hasRead(own.path())) {
+                        outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
+                    }
+                }
+                // The predecessor left after the list was read.
+                case NONODE -> list(false);
+                default -> failed(event.code(), "reading " + place.watched());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.Confirmed event) {
+            if (!tenure.isAnswered(event.generation())) {
+                return;
+            }
+            switch (event.code()) {
+                case OK -> {
+                    if (!tenure.confirmed(now, sessionId, timeoutMillis)) {
+                        tenure.endIfLapsed(now);
+                        unconfirmed();
+                    } else if (tenure.lease() != null) {
+                        problem = null;
+                    }
+                }
+                case NONODE -> list(false);
+                case NOAUTH -> withdrawUnreadable("confirming " + own.path());
+                default -> failed(event.code(), "confirming " + own.path());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.Withdrawn event) {
+            switch (event.code()) {
+                case OK, NONODE -> {
+                    // A candidate that may not read its znode fails again after its pause.
+                    problem = isUnreadable ? problem : null;
+                    isUnreadable = false;
+                    tenure.forget();
+                    own.gone();
+                    isGoneAsIntended();
+                }
+                default -> failed(event.code(), "deleting " + own.path());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.Yielded event) {
+            switch (event.code()) {
+                // The handover succeeded, or a candidate left in the meantime. A new list decides the next step.
+                case OK, NONODE -> list(false);
+                default -> failed(event.code(), "handing over the leadership under " + settings.parent());
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.NodeChanged event) {
+            if (place.isWatched(event.path())) {
+                list(false);
+                if (isConnected && intent == Intent.STAND && !event.path().equals(own.path())) {
+                    // The list will probably show that this candidate is first.
+                    tenure.prepare(now, own.path(), timeoutMillis);
+                }
+            } else if (place.watchedPath() != null && event.path().equals(own.path())) {
+                list(false);
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.TimePassed event) {
+            if (Deadline.isDue(restUntilNanos, now)) {
+                restUntilNanos = Deadline.NEVER;
+                list(false);
+            } else if (Deadline.isDue(retryAtNanos, now) && isConnected) {
+                list(own.isUncertain());
+            } else if (isConnected && tenure.isConfirmationDue(now)) {
+                tenure.confirm(now, own.path(), timeoutMillis);
+                if (settings.isPreemptible() && tenure.lease() != null) {
+                    list(false);
+                }
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.ResignRequested event) {
+            if (intent != Intent.LEAVE) {
+                intent = Intent.RESIGN;
+                restNanos = event.restNanos();
+                problem = null;
+                tenure.end("it resigned");
+                leaveOrList();
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.StepAsideRequested event) {
+            String to = event.successor();
+            String name = ZnodePaths.nameOf(to);
+            if (intent != Intent.STAND || tenure.lease() == null) {
+                outbox.notifyListener(
+                        CandidacyEvent.Warning.of("cannot step aside for " + name + ": this candidate does not lead"));
+            } else {
+                successor = name;
+                intent = Intent.STEP_ASIDE;
+                list(false);
+            }
+        }
+
+        @Override
+        public void on(CampaignEvent.CloseRequested event) {
+            close();
+        }
+    }
+
+    // --- From the list to leading or waiting ---
+
+    private void list(boolean isAfterSync) {
+        place.leave();
+        if (!settings.naming().isProtected()) {
+            tenure.forgetRead(); // the name in the list may be another candidate's by now
+        }
+        tenure.becomeIneligible();
+        retryAtNanos = Deadline.NEVER;
+        if (isConnected) {
+            own.list(isAfterSync);
+        }
+    }
+
+    private void found(Contenders contenders) {
+        if (!own.isAmong(contenders, sessionId)) {
+            missing(own::create);
+        } else if (intent == Intent.LEAVE || intent == Intent.RESIGN) {
+            withdraw();
+        } else if (intent == Intent.STEP_ASIDE) {
+            stepAside(contenders, String.valueOf(own.name()));
+        } else {
+            place.take(contenders, String.valueOf(own.name()), now, sessionId, timeoutMillis);
+        }
+    }
+
+    /** Handles a znode that is known not to exist. Creates it with {@code making} unless the candidate is leaving or pausing. */
+    private void missing(Runnable making) {
+        tenure.end("its znode was deleted");
+        tenure.forget();
+        own.gone();
+        if (!isGoneAsIntended() && restUntilNanos == Deadline.NEVER) {
+            takePart();
+            making.run();
+        } else {
+            problem = null;
+        }
+    }
+
+    private void stepAside(Contenders contenders, String name) {
+        String to = String.valueOf(successor);
+        if (!place.giveTo(contenders, name, to)) {
+            outbox.notifyListener(CandidacyEvent.Warning.of(
+                    "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
+            takePart();
+            place.take(contenders, name, now, sessionId, timeoutMillis);
+        }
+    }
+
+    // --- Leaving ---
+
+    private void close() {
+        if (intent != Intent.LEAVE) {
+            intent = Intent.LEAVE;
+            tenure.end("the candidacy was closed");
+            leaveOrList();
+        }
+    }
+
+    /** Takes the next possible step toward deleting the candidate's znode. */
+    private void leaveOrList() {
+        if (sessionId == 0) {
+            isGoneAsIntended();
+        } else if (own.isKnown() || (intent == Intent.LEAVE && settings.isSessionOwn())) {
+            // Also without a connection: the host either closes the session or waits for the reconnect.
+            withdraw();
+        } else {
+            leaveUnseen();
+        }
+    }
+
+    /** Leaves while no znode is known. Searches for it if a create may have been applied. */
+    private void leaveUnseen() {
+        if (own.isPossible()) {
+            list(own.isUncertain());
+        } else {
+            outbox.ignorePendingReplies();
+            place.leave();
+            isGoneAsIntended();
+        }
+    }
+
+    /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
+    private void withdrawUnreadable(String what) {
+        String why = what + ": " + ResultCodes.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
+        problem = Problems.of(true, why);
+        isUnreadable = true;
+        outbox.notifyListener(CandidacyEvent.Warning.of(why + "; letting other candidates lead"));
+        outbox.add(new CampaignEffect.Refused(why, true));
+        tenure.end("it may not read its own znode");
+        if (intent != Intent.LEAVE) {
+            intent = Intent.RESIGN;
+            restNanos = TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
+        }
+        withdraw();
+    }
+
+    private void withdraw() {
+        place.leave();
+        tenure.becomeIneligible();
+        outbox.request(generation -> new CampaignEffect.Withdraw(generation, own.path(), intent == Intent.LEAVE));
+    }
+
+    /**
+     * Finishes or starts the pause, given that the znode does not exist and no create is in flight. Returns false if the candidate intends
+     * neither.
+     */
+    private boolean isGoneAsIntended() {
+        if (intent == Intent.LEAVE) {
+            isFinished = true;
+            outbox.notifyListener(new CandidacyEvent.Closed());
+            outbox.add(new CampaignEffect.Finish());
+            return true;
+        }
+        if (intent == Intent.RESIGN) {
+            takePart();
+            restUntilNanos = now + restNanos;
+            return true;
+        }
+        return false;
+    }
+
+    private void takePart() {
+        intent = Intent.STAND;
+        successor = null;
+    }
+
+    private void endLapsedLease() {
+        if (tenure.endIfLapsed(now) && intent == Intent.STAND) {
+            unconfirmed();
+        }
+    }
+
+    /** Starts again after a confirmation that was late. The message names no path, because all leases of a session are late together. */
+    private void unconfirmed() {
+        if (isConnected && problem == null) {
+            String why = "a lease was not confirmed within " + timeoutMillis / 2
+                    + " ms: the servers or the network are slow, or this process was paused";
+            problem = Problems.of(false, why);
+            outbox.notifyListener(CandidacyEvent.Warning.of(why));
+        }
+        list(false);
+    }
+
+    // --- Failures ---
+
+    private void failed(Code code, String what) {
+        // Expiry and reconnect have their own events, which trigger a new list. A reply can also be lost while the
+        // connection stays up, and that needs a timer.
+        if (code == Code.CONNECTIONLOSS && isConnected) {
+            retryAfterPause();
+        } else if (ResultCodes.isRefusal(code)) {
+            refused(what + ": " + ResultCodes.text(code), ResultCodes.isDenial(code));
+        } else if (!ResultCodes.isLoss(code)) {
+            retryLater(what + ": " + ResultCodes.text(code));
+        }
+    }
+
+    private void refused(String why, boolean isDenial) {
+        outbox.add(new CampaignEffect.Refused(why, isDenial));
+        retryLater(why);
+        problem = isConnected ? Problems.of(isDenial, why) : null;
+    }
+
+    private void retryLater(String what) {
+        if (isConnected) {
+            problem = Problems.of(false, what);
+            outbox.notifyListener(CandidacyEvent.Warning.of(what + "; retrying in " + RETRY_MILLIS + " ms"));
+            retryAfterPause();
+        }
+    }
+
+    private void retryAfterPause() {
+        retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+        outbox.ignorePendingReplies();
+    }
+}

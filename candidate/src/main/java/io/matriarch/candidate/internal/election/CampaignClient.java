@@ -1,0 +1,216 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.internal.session.ChildLists;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.session.SessionKeeper;
+import io.matriarch.candidate.internal.session.WatchScope;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a campaign's requests through ZooKeeper's client. Replies and watch notifications become events on the session's thread. */
+final class CampaignClient {
+    private static final byte[] NO_CONTENT = new byte[0];
+    private static final int OK = Code.OK.intValue();
+
+    private final SessionKeeper keeper;
+    private final String parent;
+    private final ContentPublisher content;
+    private final List<ACL> acl;
+    private final Consumer<CampaignEvent> events;
+    private final ChildLists childLists;
+    private final LeaseRenewals renewals;
+    private final WatchScope watches;
+    private String watchedOwn = "";
+    private String watchedPredecessor = "";
+    /** Whether the last list led to a predecessor. */
+    private boolean isWaiting;
+
+    CampaignClient(
+            Session session,
+            String parent,
+            ContentPublisher content,
+            List<ACL> acl,
+            Consumer<CampaignEvent> events,
+            Runnable recheck) {
+        this.keeper = session.keeper();
+        this.childLists = session.services().childLists();
+        this.renewals = LeaseRenewals.of(session);
+        this.parent = parent;
+        this.content = content;
+        this.acl = acl;
+        this.events = events;
+        this.watches = WatchScope.onSessionThread(session, this::changed, recheck);
+    }
+
+    private void changed(String path) {
+        if (isWaiting && path.equals(watchedOwn)) {
+            reportIfDeleted(path); // a waiting candidate's own new content is not worth a list
+        } else {
+            events.accept(new CampaignEvent.NodeChanged(path));
+        }
+    }
+
+    /** Sets the watch on a znode again, and reports a change if the znode is gone. */
+    void reportIfDeleted(String path) {
+        ZooKeeper client = keeper.client();
+        watches.exists(
+                client,
+                path,
+                code -> keeper.runFor(client, () -> {
+                    if (code == Code.NONODE) {
+                        watches.release(path);
+                        events.accept(new CampaignEvent.NodeChanged(path));
+                    }
+                }));
+    }
+
+    /** Removes the watches that are still set. */
+    void close() {
+        watches.close();
+    }
+
+    void createParent(CampaignEffect.CreateParent effect) {
+        ZooKeeper client = keeper.client();
+        CreateMode mode = effect.isContainer() ? CreateMode.CONTAINER : CreateMode.PERSISTENT;
+        client.create(
+                effect.path(),
+                NO_CONTENT,
+                acl,
+                mode,
+                (code, path, context, name, stat) ->
+                        tell(client, new CampaignEvent.ParentCreated(effect.generation(), ResultCodes.codeOf(code))),
+                null);
+    }
+
+    void createNode(CampaignEffect.CreateNode effect) {
+        ZooKeeper client = keeper.client();
+        client.create(
+                effect.pathPrefix(),
+                content.forCreation(),
+                acl,
+                CreateMode.EPHEMERAL_SEQUENTIAL,
+                (code, path, context, name) -> tell(
+                        client, new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)),
+                null);
+    }
+
+    void findOwn(CampaignEffect.FindOwn effect) {
+        ZooKeeper client = keeper.client();
+        AtomicInteger synced = sync(client);
+        client.getEphemerals(
+                effect.pathPrefix(),
+                (code, context, paths) -> tell(
+                        client,
+                        new CampaignEvent.OwnFound(
+                                effect.generation(),
+                                ResultCodes.codeOf(code == OK ? synced.get() : code),
+                                paths == null || paths.isEmpty() ? null : paths.get(0))),
+                null);
+    }
+
+    void list(CampaignEffect.ListCandidates effect) {
+        isWaiting = false;
+        ZooKeeper client = keeper.client();
+        AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
+        childLists.listCandidates(
+                client,
+                parent,
+                (code, names) -> tell(
+                        client,
+                        new CampaignEvent.Listed(
+                                effect.generation(),
+                                code == Code.OK ? ResultCodes.codeOf(synced.get()) : code,
+                                names)));
+    }
+
+    /** Sends a sync. The next request's reply arrives after this one, and must be discarded if the sync failed. */
+    private AtomicInteger sync(ZooKeeper client) {
+        AtomicInteger outcome = new AtomicInteger(Code.SYSTEMERROR.intValue());
+        client.sync(parent, (code, path, context) -> outcome.set(code), null);
+        return outcome;
+    }
+
+    void readOwnNode(CampaignEffect.ReadOwnNode effect) {
+        watchOnly(effect.path(), watchedPredecessor);
+        read(
+                effect.path(),
+                (code, stat) -> new CampaignEvent.OwnNodeRead(
+                        effect.generation(),
+                        code,
+                        stat == null ? 0 : stat.getEphemeralOwner(),
+                        stat == null ? 0 : stat.getCzxid()));
+    }
+
+    void readPredecessor(CampaignEffect.ReadPredecessor effect) {
+        isWaiting = true;
+        watchOnly(watchedOwn, effect.path());
+        read(effect.path(), (code, stat) -> new CampaignEvent.PredecessorRead(effect.generation(), code));
+    }
+
+    /** Releases the watches that neither role needs. A candidate's former znode can become its predecessor. */
+    private void watchOnly(String own, String predecessor) {
+        releaseUnless(watchedOwn, own, predecessor);
+        releaseUnless(watchedPredecessor, own, predecessor);
+        watchedOwn = own;
+        watchedPredecessor = predecessor;
+    }
+
+    private void releaseUnless(String watched, String own, String predecessor) {
+        if (!watched.equals(own) && !watched.equals(predecessor)) {
+            watches.release(watched);
+        }
+    }
+
+    void confirm(CampaignEffect.Confirm effect) {
+        ZooKeeper client = keeper.client();
+        renewals.confirm(
+                client, effect.path(), code -> tell(client, new CampaignEvent.Confirmed(effect.generation(), code)));
+    }
+
+    void withdraw(CampaignEffect.Withdraw effect) {
+        isWaiting = false;
+        ZooKeeper client = keeper.client();
+        client.delete(
+                effect.path(),
+                -1,
+                (code, path, context) ->
+                        tell(client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))),
+                null);
+    }
+
+    void handOver(CampaignEffect.Yield effect) {
+        ZooKeeper client = keeper.client();
+        List<Op> ops = new ArrayList<>();
+        ops.add(Op.check(effect.successor(), -1));
+        effect.paths().forEach(path -> ops.add(Op.delete(path, -1)));
+        client.multi(
+                ops,
+                (code, path, context, results) ->
+                        tell(client, new CampaignEvent.Yielded(effect.generation(), ResultCodes.codeOf(code))),
+                null);
+    }
+
+    private interface ReadAnswer {
+        CampaignEvent of(Code code, @Nullable Stat stat);
+    }
+
+    /** Uses getData, because exists would leave a watch on a missing znode (CLIENT-6.4). */
+    private void read(String path, ReadAnswer answer) {
+        ZooKeeper client = keeper.client();
+        watches.getData(client, path, (code, bytes, stat) -> tell(client, answer.of(code, stat)));
+    }
+
+    private void tell(ZooKeeper asked, CampaignEvent event) {
+        keeper.runFor(asked, () -> events.accept(event));
+    }
+}

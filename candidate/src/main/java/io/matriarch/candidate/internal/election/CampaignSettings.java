@@ -1,0 +1,44 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import java.util.function.Predicate;
+
+/**
+ * The immutable settings of a campaign.
+ *
+ * @param parent the parent of the candidates' znodes, for example {@code /candidates}
+ * @param naming the naming scheme of the znodes
+ * @param priority 0 to {@link ZnodeNaming#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
+ * @param isPreemptible whether a leader also yields to a higher priority
+ * @param aim the goal of the campaign
+ * @param isSessionOwn whether the session serves only this campaign
+ * @param blocks matches the earlier candidates that keep this one from leading; in an election, all
+ * @param chroot the chroot of the session, or an empty string
+ */
+public record CampaignSettings(
+        String parent,
+        ZnodeNaming naming,
+        int priority,
+        boolean isPreemptible,
+        CampaignGoal aim,
+        boolean isSessionOwn,
+        Predicate<String> blocks,
+        String chroot) {
+    /** Makes every earlier candidate block this one. */
+    public static final Predicate<String> ALL = name -> true;
+
+    CampaignSettings(
+            String parent,
+            ZnodeNaming naming,
+            int priority,
+            boolean isPreemptible,
+            CampaignGoal aim,
+            boolean isSessionOwn,
+            Predicate<String> blocks) {
+        this(parent, naming, priority, isPreemptible, aim, isSessionOwn, blocks, "");
+    }
+
+    static CampaignSettings election(String parent) {
+        return new CampaignSettings(parent, ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, true, ALL);
+    }
+}

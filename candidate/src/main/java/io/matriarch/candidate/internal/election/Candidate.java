@@ -1,0 +1,470 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Problem;
+import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.session.DedicatedSession;
+import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.session.SessionListener;
+import io.matriarch.candidate.internal.znode.Limits;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Hosts a {@link Campaign} on a session: passes it events and performs its effects. Most recipes are built on it. Thread-safe. */
+public final class Candidate implements AutoCloseable {
+    private static final String CLOSED = "the candidacy is closed";
+
+    private final Session session;
+    /** The same session if it ends with this candidate, otherwise null. */
+    private final @Nullable DedicatedSession dedicated;
+
+    private final ListenerCalls listener;
+    private final String path;
+    private final ContentPublisher publication;
+    private final Campaign campaign;
+    private final CampaignClient port;
+    private final @Nullable ForeignZnodes foreign;
+    private final boolean hasTokens;
+    private final Problems.Slot problem;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<String> refused = new CompletableFuture<>();
+    /** Completes when the candidate first finds another one ahead of it. */
+    private final CompletableFuture<Void> queued = new CompletableFuture<>();
+
+    /** Completes when the first leadership ends, which may be long before the znode can be deleted. */
+    private final CompletableFuture<Void> steppedDown = new CompletableFuture<>();
+
+    private final SessionListener follower = new SessionEvents();
+    private final CampaignEffect.Handler effects = new Effects();
+
+    /** The callers that wait for the next leadership. Used on the session's thread. */
+    private final LeadershipWaiters waiting;
+
+    /** Whether the session is being closed, which also ends this candidacy. */
+    private boolean isSessionClosing;
+
+    /** Whether the candidacy has ended. It can end with its session before it has joined the election. */
+    private boolean hasEnded;
+
+    private boolean isHealthy = true;
+
+    private volatile @Nullable Lease held;
+    private @Nullable ScheduledFuture<?> timer;
+
+    Candidate(CandidateOptions options, Session session, @Nullable DedicatedSession dedicated) {
+        this.session = session;
+        this.dedicated = dedicated;
+        boolean isSessionOwn = dedicated != null;
+        path = options.path();
+        listener = new ListenerCalls(this, session, options, isSessionOwn);
+        publication = new ContentPublisher(session, options.content());
+        waiting = new LeadershipWaiters(session.userThreads());
+        CampaignSettings settings = options.settings(session, isSessionOwn);
+        hasTokens = settings.aim() != CampaignGoal.BE_THERE;
+        problem = session.problems().newSlot();
+        foreign = options.isPathPrivate() ? null : new ForeignZnodes(session, path, settings.naming(), this::warn);
+        campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
+        port = options.port(session, publication, this::handle, this::recheck);
+    }
+
+    /** Returns the current leadership, or empty if this candidate does not lead or its lease has expired. */
+    public Optional<Leadership> leadership() {
+        Lease current = held;
+        return current != null && current.isCurrent() ? Optional.of(current) : Optional.empty();
+    }
+
+    /** Runs {@code action} if this candidate leads at the time of the call. */
+    public boolean ifLeading(Runnable action) {
+        Lease current = held;
+        return current != null && current.ifLeading(action);
+    }
+
+    /** Returns a future that completes when this candidate leads, immediately if it already does. */
+    public CompletableFuture<Leadership> nextLeadership() {
+        CompletableFuture<Leadership> next = new CompletableFuture<>();
+        boolean isOpen = session.execute(() -> {
+            Lease current = held;
+            if (current != null && current.isCurrent()) {
+                waiting.grant(next, current);
+            } else if (campaign.isFinished() || hasEnded) {
+                waiting.fail(next, CLOSED);
+            } else {
+                waiting.add(next);
+            }
+        });
+        if (!isOpen) {
+            waiting.fail(next, CLOSED);
+        }
+        return next;
+    }
+
+    /** Fails the waiting callers, because the servers have rejected this client. */
+    private void denied(String why) {
+        refused.complete(why);
+        waiting.fail(why);
+    }
+
+    /** Completes with the reason for the first error that a retry alone cannot fix. */
+    public CompletableFuture<String> whenRefused() {
+        return refused;
+    }
+
+    /** Waits until this candidate leads. */
+    public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+        return LeadershipWaiters.await(nextLeadership(), timeout);
+    }
+
+    public CompletableFuture<Void> whenSteppedDown() {
+        return steppedDown;
+    }
+
+    public boolean isInsideUserCode() {
+        return listener.isCurrent();
+    }
+
+    public CompletableFuture<Void> whenQueued() {
+        return queued;
+    }
+
+    /** Sets the content of the candidate's znode, and of any znode that replaces it. */
+    public void publish(byte[] content) {
+        byte[] own = Limits.content(content, Limits.bytes(path));
+        session.execute(() -> publication.change(own));
+    }
+
+    /** Returns the path of the election. */
+    public String path() {
+        return path;
+    }
+
+    /** Returns the reasons why this candidate cannot take part at the moment. */
+    public List<Problem> problems() {
+        return closed.isDone() || session.isClosed()
+                ? List.of()
+                : session.problems().affecting(List.of(problem, listener.problem()));
+    }
+
+    /** Steps down or gives up the place in the queue, and rejoins at its end after {@code rest}. */
+    public void resign(Duration rest) {
+        long restNanos = Deadline.nanos(Objects.requireNonNull(rest, "rest"));
+        session.execute(() -> {
+            if (isHealthy) { // else it is out of the election already, and must stay out
+                handle(new CampaignEvent.ResignRequested(restNanos));
+            }
+        });
+    }
+
+    /** Leaves the election until further notice, or joins it again. Runs on the session's thread. */
+    void healthChanged(boolean isHealthyNow) {
+        if (isHealthy != isHealthyNow) {
+            isHealthy = isHealthyNow;
+            handle(new CampaignEvent.ResignRequested(
+                    isHealthyNow ? 0 : Deadline.nanos(ChronoUnit.FOREVER.getDuration())));
+        }
+    }
+
+    /** Reports a problem to the listener. Runs on the session's thread. */
+    void warn(String what) {
+        tell(CandidacyEvent.Warning.of(what));
+    }
+
+    /** Steps down so that {@code candidate} leads next. */
+    public void stepAsideFor(String candidate) {
+        submit(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
+    }
+
+    /** Leaves the election: steps down, lets the listener finish, then takes the znode back. */
+    @Override
+    public void close() {
+        CompletableFuture<Void> ended = closeAsync();
+        if (listener.isCurrent() || session.isThread() || Thread.currentThread().isInterrupted()) {
+            return;
+        }
+        try {
+            ended.get(session.requestedTimeoutMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException | ExecutionException e) {
+            // Closing continues in the background. At the latest, the session expires.
+        }
+    }
+
+    /** Leaves the election without waiting. */
+    public CompletableFuture<Void> closeAsync() {
+        if (!submit(new CampaignEvent.CloseRequested())) {
+            closed.complete(null); // the session is already closed
+        }
+        return closed;
+    }
+
+    /** Returns a future that completes when the candidacy has ended for any reason. */
+    public CompletableFuture<Void> whenClosed() {
+        return closed.copy();
+    }
+
+    void start() {
+        session.follow(publication);
+        session.follow(follower);
+    }
+
+    /** Submits an event from any thread. Returns false if the session is closed. */
+    private boolean submit(CampaignEvent event) {
+        return session.execute(() -> handle(event));
+    }
+
+    private void handle(CampaignEvent event) {
+        try {
+            for (CampaignEffect effect : List.copyOf(campaign.step(SuspendAwareClock.now(), event))) {
+                effect.performOn(effects);
+            }
+            if (foreign != null
+                    && event instanceof CampaignEvent.Listed listed
+                    && listed.code() == Code.OK
+                    && !campaign.isFinished()) {
+                foreign.inspect(listed.names());
+            }
+        } finally {
+            setTimer();
+            Problem current = campaign.problem();
+            if (current == null) {
+                problem.clear();
+            } else {
+                problem.set(current);
+            }
+        }
+    }
+
+    private void recheck() {
+        String awaited = campaign.awaitedPath();
+        if (awaited != null) {
+            port.reportIfDeleted(awaited);
+        }
+    }
+
+    private void setTimer() {
+        ScheduledFuture<?> previous = timer;
+        if (previous != null) {
+            previous.cancel(false);
+        }
+        long deadline = campaign.deadlineNanos();
+        timer = deadline == Deadline.NEVER
+                ? null
+                : session.after(deadline - SuspendAwareClock.now(), () -> handle(new CampaignEvent.TimePassed()));
+    }
+
+    private void withdraw(CampaignEffect.Withdraw effect) {
+        if (effect.isLast() && dedicated != null) {
+            dedicated.closeClient(() -> handle(new CampaignEvent.Withdrawn(effect.generation(), Code.OK)));
+        } else if (session.keeper().hasClient()) {
+            port.withdraw(effect);
+        }
+    }
+
+    private void end() {
+        hasEnded = true;
+        port.close();
+        session.keeper().leave(follower);
+        session.keeper().leave(publication);
+        waiting.fail(CLOSED);
+        if (dedicated != null) {
+            // A candidate that had no znode has not closed the client yet.
+            dedicated.closeClient(() -> {
+                dedicated.shutdown();
+                reportClosed();
+            });
+        } else {
+            reportClosed();
+        }
+    }
+
+    private void reportClosed() {
+        session.userThreads().execute(() -> closed.complete(null));
+    }
+
+    private void tell(CandidacyEvent event) {
+        if (event instanceof CandidacyEvent.Leading leading) {
+            Lease granted = (Lease) leading.leadership();
+            held = granted;
+            waiting.grant(granted);
+            listener.tell(event);
+            if (foreign != null) {
+                foreign.startWatching(); // after the notifications, which are the critical path of a failover
+            }
+            return;
+        } else if (event instanceof CandidacyEvent.SteppedDown down) {
+            held = null;
+            steppedDown.complete(null);
+            listener.tellEnd((Lease) down.leadership(), event);
+            if (foreign != null) {
+                foreign.stopWatching();
+            }
+            return;
+        } else if (event instanceof CandidacyEvent.Entered entered) {
+            publication.enteredAt(entered.path());
+        } else if (event instanceof CandidacyEvent.Waiting) {
+            queued.complete(null);
+        }
+        listener.tell(event);
+    }
+
+    private final class Effects implements CampaignEffect.Handler {
+        @Override
+        public void on(CampaignEffect.CreateParent effect) {
+            port.createParent(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.CreateNode effect) {
+            port.createNode(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.FindOwn effect) {
+            port.findOwn(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.RenewSession effect) {
+            session.keeper().renew();
+        }
+
+        @Override
+        public void on(CampaignEffect.ListCandidates effect) {
+            port.list(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.ReadOwnNode effect) {
+            port.readOwnNode(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.ReadPredecessor effect) {
+            port.readPredecessor(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.Confirm effect) {
+            port.confirm(effect);
+        }
+
+        @Override
+        public void on(CampaignEffect.Withdraw effect) {
+            listener.afterwardsOnSession(() -> withdraw(effect));
+        }
+
+        @Override
+        public void on(CampaignEffect.Yield effect) {
+            listener.afterwardsOnSession(() -> {
+                if (session.keeper().hasClient()) {
+                    port.handOver(effect);
+                }
+            });
+        }
+
+        @Override
+        public void on(CampaignEffect.RemoveFormer effect) {
+            if (!isSessionClosing) {
+                listener.afterwardsOnSession(
+                        () -> session.services().formerZnodes().remove(effect.znode()));
+            }
+        }
+
+        @Override
+        public void on(CampaignEffect.Notify effect) {
+            tell(effect.event());
+        }
+
+        @Override
+        public void on(CampaignEffect.Refused effect) {
+            refused.complete(effect.why());
+            if (effect.isDenial()) {
+                denied(effect.why());
+                session.warnings().denial(effect.why());
+            }
+        }
+
+        @Override
+        public void on(CampaignEffect.Finish effect) {
+            if (!isSessionClosing) {
+                listener.afterwardsOnSession(Candidate.this::end);
+            }
+        }
+    }
+
+    private final class SessionEvents implements SessionListener {
+        @Override
+        public void connected(long sessionId, int millis) {
+            String refusal = hasTokens ? session.services().dataLoss().refusal() : null;
+            if (refusal == null) {
+                handle(new CampaignEvent.Connected(sessionId, millis));
+            } else {
+                // The campaign stays without a session until a later connection finds the data restored.
+                tell(new CandidacyEvent.Connected(sessionId));
+                warn(refusal);
+                refused.complete(refusal);
+            }
+        }
+
+        @Override
+        public void disconnected() {
+            handle(new CampaignEvent.Disconnected());
+        }
+
+        @Override
+        public void expired() {
+            handle(new CampaignEvent.SessionExpired());
+        }
+
+        @Override
+        public CompletableFuture<?> closing() {
+            isSessionClosing = true;
+            Lease leading = held;
+            CompletableFuture<Void> hasStopped = new CompletableFuture<>();
+            handle(new CampaignEvent.SessionExpired());
+            handle(new CampaignEvent.CloseRequested());
+            if (leading == null) {
+                hasStopped.complete(null);
+            } else {
+                listener.afterwards(() -> hasStopped.complete(null));
+                // One nanosecond later, so that the overrun callback is started first.
+                session.later(leading.timeToStop().toNanos() + 1, () -> hasStopped.complete(null));
+            }
+            return hasStopped;
+        }
+
+        @Override
+        public void closed() {
+            end();
+        }
+
+        @Override
+        public void openFailed(String what) {
+            tell(CandidacyEvent.Warning.of(what));
+        }
+
+        @Override
+        public void warning(String what) {
+            warn(what);
+        }
+
+        @Override
+        public void denied(String why) {
+            tell(CandidacyEvent.Warning.of(why + "; retrying"));
+            Candidate.this.denied(why);
+        }
+    }
+}

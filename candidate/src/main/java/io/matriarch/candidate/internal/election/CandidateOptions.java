@@ -1,0 +1,219 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.CandidacyBuilder;
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.client.ClientSettings;
+import io.matriarch.candidate.internal.session.DedicatedSession;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.Limits;
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
+
+/** The options of a {@link Candidate}, from which any number can be started. Not thread-safe. */
+public final class CandidateOptions {
+    private final String path;
+    private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
+    private boolean isPathPrivate;
+    private int priority;
+    private boolean isPreemptible;
+    private CampaignGoal aim = CampaignGoal.LEAD;
+    private Predicate<String> blocks = CampaignSettings.ALL;
+    private byte[] content = new byte[0];
+    private @Nullable List<ACL> acl;
+    private @Nullable Consumer<CandidacyEvent> listener;
+    private Consumer<Leadership> overrun = leadership -> {};
+    private @Nullable Executor executor;
+    private CandidacyBuilder.@Nullable Task task;
+    private @Nullable BooleanSupplier health;
+    private Duration healthInterval = Duration.ZERO;
+    /** Null for the default. */
+    private @Nullable Duration healthTimeout;
+
+    public CandidateOptions(String path) {
+        this.path = Limits.recipePath(path);
+    }
+
+    /** Sets the content of the candidate's znode as UTF-8 text, often {@code host:port}. */
+    public CandidateOptions content(String text) {
+        return content(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sets the content of the candidate's znode. */
+    public CandidateOptions content(byte[] bytes) {
+        content = Limits.content(bytes, Limits.bytes(path));
+        return this;
+    }
+
+    /** Sets the ACL of new znodes. */
+    public CandidateOptions acl(List<ACL> entries) {
+        acl = ClientSettings.checked(entries);
+        return this;
+    }
+
+    public CandidateOptions naming(ZnodeNaming value) {
+        naming = value;
+        return this;
+    }
+
+    /** Turns off the check for {@link ForeignZnodes}, because the path belongs to a recipe that no other library has. */
+    public CandidateOptions privatePath() {
+        isPathPrivate = true;
+        return this;
+    }
+
+    boolean isPathPrivate() {
+        return isPathPrivate;
+    }
+
+    /** Sets the priority, from 0 (the default) to 9999. */
+    public CandidateOptions priority(int value) {
+        if (value < 0 || value > ZnodeNaming.MAX_PRIORITY) {
+            throw new IllegalArgumentException(
+                    "the priority must be 0 to " + ZnodeNaming.MAX_PRIORITY + ", not " + value);
+        }
+        priority = value;
+        return this;
+    }
+
+    /** Sets whether a leader steps down when a candidate with a higher priority joins. */
+    public CandidateOptions preemptible(boolean value) {
+        isPreemptible = value;
+        return this;
+    }
+
+    public CandidateOptions aim(CampaignGoal value, Predicate<String> blockingNames) {
+        aim = value;
+        blocks = blockingNames;
+        return this;
+    }
+
+    /** Sets the listener, which receives all events one at a time. */
+    public CandidateOptions listener(Consumer<CandidacyEvent> listener) {
+
+        this.listener = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
+    /** Runs {@code work} on its own thread while this candidate leads. */
+    public CandidateOptions whileLeading(CandidacyBuilder.Task work) {
+        task = Objects.requireNonNull(work, "work");
+        return this;
+    }
+
+    /** As {@link #healthy(BooleanSupplier, Duration, Duration)}. */
+    public CandidateOptions healthy(BooleanSupplier check, Duration interval) {
+        healthInterval = positive(interval, "interval");
+        health = Objects.requireNonNull(check, "check");
+        healthTimeout = null;
+        return this;
+    }
+
+    /** Takes part in the election only while {@code check} returns true. */
+    public CandidateOptions healthy(BooleanSupplier check, Duration interval, Duration timeout) {
+        healthy(check, interval);
+        healthTimeout = positive(timeout, "timeout");
+        return this;
+    }
+
+    private static Duration positive(Duration time, String name) {
+        if (Objects.requireNonNull(time, name).isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("the " + name + " of a health check must be positive, not " + time);
+        }
+        return time;
+    }
+
+    public CandidateOptions overrun(Consumer<Leadership> callback) {
+        this.overrun = Objects.requireNonNull(callback, "callback");
+        return this;
+    }
+
+    /** Sets the executor for the listener. */
+    public CandidateOptions executor(Executor executor) {
+        this.executor = executor;
+        return this;
+    }
+
+    @Nullable
+    Consumer<CandidacyEvent> listener() {
+        return listener;
+    }
+
+    CandidacyBuilder.@Nullable Task task() {
+        return task;
+    }
+
+    Consumer<Leadership> overrun() {
+        return overrun;
+    }
+
+    @Nullable
+    Executor executor() {
+        return executor;
+    }
+
+    String path() {
+        return path;
+    }
+
+    byte[] content() {
+        return content;
+    }
+
+    /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
+    CampaignClient port(
+            Session session, ContentPublisher publication, Consumer<CampaignEvent> events, Runnable recheck) {
+        List<ACL> own = acl;
+        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events, recheck);
+    }
+
+    CampaignSettings settings(Session session, boolean isSessionOwn) {
+        return new CampaignSettings(path, naming, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
+    }
+
+    public boolean hasListener() {
+        return listener != null;
+    }
+
+    /** Throws IllegalArgumentException if the options conflict. */
+    public void validate() {
+        if (priority != 0 && !naming.isProtected()) {
+            throw new IllegalArgumentException("the layout " + naming + " does not support a priority");
+        }
+    }
+
+    /** Starts a candidate that closes the session when it ends. */
+    public Candidate startDedicated(DedicatedSession session) {
+        return start(session, session);
+    }
+
+    /** Starts a candidate on a shared session. Throws IllegalStateException if that is closed. */
+    public Candidate start(Session session) {
+        return start(session, null);
+    }
+
+    private Candidate start(Session session, @Nullable DedicatedSession dedicated) {
+        Candidate candidate = new Candidate(this, session, dedicated);
+
+        BooleanSupplier check = health;
+        if (check != null) {
+            Duration usual =
+                    Collections.max(List.of(healthInterval, Duration.ofMillis(session.requestedTimeoutMillis())));
+            new HealthWatch(session, candidate, check, healthInterval, healthTimeout == null ? usual : healthTimeout)
+                    .start();
+        }
+        candidate.start();
+        FailoverWarmUp.begin(session);
+        return candidate;
+    }
+}

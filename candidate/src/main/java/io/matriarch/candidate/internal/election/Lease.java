@@ -1,0 +1,138 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.znode.SequenceNumber;
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import io.matriarch.candidate.internal.znode.ZnodePaths;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.zookeeper.Op;
+
+/**
+ * A leadership and its expiry time. Written by the session's thread and read by any.
+ *
+ * <p>Let T be the granted session timeout. A confirmation is a {@code multi} that checks the candidate's znode. If one that was sent at
+ * time s is committed, the session cannot expire before s + 3T/4:
+ *
+ * <ul>
+ *   <li>A quorum accepted the write after s. Any later leader of the ensemble takes over after that and restarts all session timeouts, so
+ * it expires the session no earlier than s + T.
+ *   <li>The current leader saw the session alive after s. It polls the servers for active sessions twice per tick, so its last record of
+ * the session is at most half a tick older than s. T is at least two ticks, which gives s + T - T/4.
+ * </ul>
+ *
+ * <p>The lease therefore ends at s + T/2, which leaves T/4 to stop the work. A {@code minSessionTimeout} below two ticks weakens the second
+ * bound. A virtual machine that is paused together with its clocks breaks both. Only the fencing token protects against these cases.
+ */
+final class Lease implements Leadership {
+    private final String path;
+    private final long sessionId;
+    private final long term;
+    private final long fencingToken;
+    private final long graceNanos;
+    private final LongSupplier clock;
+
+    private long untilNanos;
+    private boolean isEnded;
+
+    /**
+     * Creates a lease that is valid until {@code untilNanos}.
+     *
+     * @param graceNanos the time from the end of the lease until another candidate can lead
+     * @param clock monotonic nanoseconds
+     */
+    Lease(String path, long sessionId, long fencingToken, long untilNanos, long graceNanos, LongSupplier clock) {
+        this.path = path;
+        this.sessionId = sessionId;
+        this.term = SequenceNumber.of(path);
+        this.fencingToken = fencingToken;
+        this.graceNanos = graceNanos;
+        this.clock = clock;
+        this.untilNanos = untilNanos;
+    }
+
+    /** The expiry time of a lease whose confirmation was sent at {@code sentNanos}. */
+    static long endNanos(long sentNanos, int timeoutMillis) {
+        return sentNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 2;
+    }
+
+    /** The interval between confirmations. */
+    static long renewalNanos(int timeoutMillis) {
+        return TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 8;
+    }
+
+    /** The time from the end of a lease until another candidate can lead. */
+    static long graceNanos(int timeoutMillis) {
+        return TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 4;
+    }
+
+    synchronized long untilNanos() {
+        return untilNanos;
+    }
+
+    /** Extends the lease. Returns false if it has already expired, which is final. */
+    synchronized boolean extendTo(long nanos) {
+        if (isCurrent() && nanos - untilNanos > 0) {
+            untilNanos = nanos;
+        }
+        return !isEnded;
+    }
+
+    synchronized void end() {
+        isEnded = true;
+    }
+
+    @Override
+    public String path() {
+        return path;
+    }
+
+    @Override
+    public long sessionId() {
+        return sessionId;
+    }
+
+    @Override
+    public long term() {
+        return term;
+    }
+
+    @Override
+    public long fencingToken() {
+        return fencingToken;
+    }
+
+    @Override
+    public synchronized boolean isCurrent() {
+        if (!isEnded && clock.getAsLong() - untilNanos >= 0) {
+            isEnded = true;
+        }
+        return !isEnded;
+    }
+
+    @Override
+    public synchronized Duration remaining() {
+        return isEnded ? Duration.ZERO : Duration.ofNanos(Math.max(0, untilNanos - clock.getAsLong()));
+    }
+
+    @Override
+    public synchronized Duration timeToStop() {
+        return Duration.ofNanos(Math.max(0, untilNanos + graceNanos - clock.getAsLong()));
+    }
+
+    /** A Mesos name can repeat after its parent was deleted or restored, so it proves nothing once another candidate may lead. */
+    @Override
+    public Op guard() {
+        boolean mayBeReused = ZnodeNaming.MESOS.isNameOf(ZnodePaths.nameOf(path))
+                && timeToStop().isZero();
+        // An ephemeral znode has no children, so the first check always fails.
+        return mayBeReused ? Op.check(path + "/ended", -1) : Op.check(path, -1);
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "leadership of %s, token 0x%x", path, fencingToken);
+    }
+}

@@ -1,0 +1,114 @@
+package io.matriarch.candidate.internal.job;
+
+import io.matriarch.candidate.JobRun;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Schedule;
+import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.election.Candidate;
+import io.matriarch.candidate.internal.election.CandidateOptions;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException;
+
+/** One instance of a scheduled job: a candidate whose task is a {@link JobRunner}. Thread-safe. */
+public final class JobInstance implements AutoCloseable {
+    private final Session session;
+    private final String path;
+    private final JobRunner runner;
+    private final Candidate candidate;
+
+    /** The user's work, with its exit code if it has one. */
+    public interface Work {
+        OptionalInt run(Instant due, Leadership leadership) throws Exception;
+    }
+
+    /**
+     * The settings of a job.
+     *
+     * @param retries how often an abandoned run is repeated
+     */
+    public record Settings(
+            Schedule schedule,
+            ScheduledJob.MissedRuns missedRuns,
+            int retries,
+            Consumer<Leadership> overrun,
+            InstantSource clock) {}
+
+    /** Joins the election of the job. */
+    public JobInstance(Session session, String path, Settings settings, Work work) {
+        this.session = session;
+        this.path = path;
+        String instance = "process " + ProcessHandle.current().pid() + " on " + ownHost();
+        runner = new JobRunner(
+                session,
+                path,
+                instance,
+                new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
+                work,
+                settings.clock());
+        candidate = new CandidateOptions(path + "/instances")
+                .privatePath()
+                .content(instance)
+                .overrun(settings.overrun())
+                .listener(runner.membership())
+                .whileLeading(runner)
+                .start(session);
+    }
+
+    /** Returns the last 50 runs on all instances, oldest first. */
+    public List<JobRun> runs() throws InterruptedException {
+        return runsOf(session, path);
+    }
+
+    /** As {@link #runs}, without taking part in the job. */
+    public static List<JobRun> runsOf(Session session, String path) throws InterruptedException {
+        try {
+            return new JobHistory(session, path).read(null).runs();
+        } catch (KeeperException e) {
+            throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
+        }
+    }
+
+    /** As {@link #close(Duration)}, with the session timeout. */
+    @Override
+    public void close() {
+        close(Duration.ofMillis(session.requestedTimeoutMillis()));
+    }
+
+    /** Stops taking part. */
+    public void close(Duration timeout) {
+        long timeoutNanos = Deadline.nanos(Objects.requireNonNull(timeout, "timeout"));
+        CompletableFuture<Void> idle = runner.stop();
+        if (runner.isInsideRun()) {
+            CompletableFuture<Void> unused = idle.thenCompose(nothing -> candidate.closeAsync());
+            return;
+        }
+        try {
+            TimeLimit.await(idle, timeoutNanos);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        candidate.close();
+    }
+
+    /** The local host name, for messages. */
+    private static String ownHost() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "an unnamed host";
+        }
+    }
+}

@@ -1,0 +1,372 @@
+package io.matriarch.candidate.internal.job;
+
+import io.matriarch.candidate.CandidacyBuilder;
+import io.matriarch.candidate.JobRun;
+import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.candidate.internal.session.ChangeSignal;
+import io.matriarch.candidate.internal.session.Problems;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The task of the leader of a scheduled job. It records each run before starting it, in a transaction that only the leader can
+ * commit, so no time is started twice.
+ */
+final class JobRunner implements CandidacyBuilder.Task {
+    /** The wall clock can jump, so it is read again at least this often. */
+    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Session session;
+    private final String path;
+    private final String instance;
+    private final JobHistory history;
+    private final JobPlanner planner;
+    private final JobInstance.Work work;
+    private final InstantSource clock;
+    private final Problems.Slot problem;
+    private final JobMembership membership;
+
+    /** The last position that this instance has stored. */
+    private volatile @Nullable JobPosition written;
+
+    /** Completes when the last report is stored. */
+    private volatile CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
+
+    /** Completes when the current run has ended. Guarded by this, like {@link #isStopping}. */
+    private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
+
+    private boolean isStopping;
+    private volatile @Nullable Thread runningThread;
+
+    JobRunner(
+            Session session,
+            String path,
+            String instance,
+            JobPlanner planner,
+            JobInstance.Work work,
+            InstantSource clock) {
+        this.session = session;
+        this.path = path;
+        this.instance = instance;
+        this.history = new JobHistory(session, path);
+        this.planner = planner;
+        this.work = work;
+        this.clock = clock;
+        this.problem = session.problems().newSlot();
+        this.membership = new JobMembership(session, clock, problem);
+    }
+
+    /** The listener for the job's election. */
+    JobMembership membership() {
+        return membership;
+    }
+
+    /** Starts no further run. The result completes when the current one has ended. */
+    synchronized CompletableFuture<Void> stop() {
+        isStopping = true;
+        return idle;
+    }
+
+    boolean isInsideRun() {
+        return runningThread == Thread.currentThread();
+    }
+
+    @Override
+    public void lead(Leadership leadership) throws InterruptedException {
+        Instant leadingSince = clock.instant();
+        // This instance's own report must be stored first, or its run would count as abandoned.
+        TimeLimit.none(session).await(reported);
+        try (ChangeSignal signal = new ChangeSignal(session)) {
+            new Term(leadership, signal, leadingSince).run();
+        } catch (KeeperException e) {
+            problem.failed(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
+        } catch (RuntimeException e) { // an invalid history, or a schedule that throws
+            if (leadership.isCurrent()) { // else the session was closed
+                problem.failed(KeeperException.Code.SYSTEMERROR, "running the job at " + path + ": " + e);
+            }
+        }
+    }
+
+    /** The work of one leadership. */
+    private final class Term {
+        private final Leadership leadership;
+        private final ChangeSignal signal;
+        private final JobPlanner.Failover failover;
+        private final JobHistory.Origin origin;
+        private Instant first;
+        private Instant idleSince;
+        private JobPosition position;
+
+        Term(Leadership leadership, ChangeSignal signal, Instant leadingSince)
+                throws KeeperException, InterruptedException {
+            this.leadership = leadership;
+            this.signal = signal;
+            this.idleSince = leadingSince;
+            this.failover = JobPlanner.Failover.before(
+                    leadingSince, Duration.ofMillis(session.requestedTimeoutMillis()), membership::wasConnectedAt);
+            this.origin = history.open(leadingSince);
+            this.first = origin.since().isAfter(leadingSince) ? leadingSince : origin.since();
+            this.position = planner.at(first);
+        }
+
+        /** Returns when a write fails, or the job is being closed. */
+        void run() throws KeeperException, InterruptedException {
+            if (!takeOver(history.read(null))) {
+                return;
+            }
+            problem.clear();
+            JobHistory.Snapshot stored = history.read(signal.scope());
+            boolean wasMissing = false;
+            while (leadership.isCurrent()) {
+                Instant now = clock.instant();
+                // Either may come from a clock that was ahead.
+                first = first.isAfter(now) ? now : first;
+                idleSince = idleSince.isAfter(now) ? now : idleSince;
+                List<JobRun> runs = corrected(stored, now);
+                if (!JobPlanner.isCurrent(position, runs, now)) {
+                    position = runs.isEmpty()
+                            ? planner.at(first)
+                            : planner.at(last(runs).due());
+                }
+                if (stored.isMissing() && !wasMissing) {
+                    warnOfLoss();
+                }
+                wasMissing = stored.isMissing();
+                // A schedule may gain an earlier time while it runs. The next leader must know that it was scheduled.
+                JobPosition current = planner.at(position.from());
+                boolean hasGainedTime = current.next().isBefore(position.unscheduledUntil(now));
+                position = hasGainedTime ? current : position;
+                if (hasGainedTime
+                        || !runs.equals(stored.runs())
+                        || !stored.reports().isEmpty()) {
+                    if (write(stored, runs).isEmpty()) {
+                        return;
+                    }
+                } else {
+                    Instant due = planner.next(runs, position, failover, idleSince, now);
+                    if (due.isAfter(now)) {
+                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
+                            continue;
+                        }
+                    } else if (!runOnce(stored, due)) {
+                        return;
+                    }
+                }
+                stored = history.read(signal.scope());
+            }
+        }
+
+        /** Finds this leader's position and stores it, so that the next leader knows which times were scheduled. */
+        private boolean takeOver(JobHistory.Snapshot stored) throws KeeperException, InterruptedException {
+            Instant now = failover.end();
+            List<JobRun> runs = corrected(stored, now);
+            JobPosition found = origin.position();
+            Instant from = now;
+            if (found != null && JobPlanner.isCurrent(found, runs, now)) {
+                from = found.from();
+                position = planner.resume(found, now);
+            } else if (!runs.isEmpty()) {
+                from = last(runs).due();
+                position = planner.resume(runs, now);
+            } else {
+                first = origin.isCleared() ? now : first;
+                position = planner.at(first);
+            }
+            Instant skipped = planner.at(from).next();
+            if (!skipped.isAfter(position.from())) {
+                session.warn("The schedule of the job at " + path + " has changed. Its times from " + skipped
+                        + " to " + position.from()
+                        + " were not scheduled when they passed, and are not run. It continues with "
+                        + position.next() + ".");
+            } else if (found != null
+                    && from.equals(found.from())
+                    && position.next().isBefore(found.unscheduledUntil(now))) {
+                session.warn("The schedule of the job at " + path + " has changed. The next run is for "
+                        + position.next() + " instead of " + found.next() + ".");
+            }
+            JobPosition own = written;
+            if (origin.isCleared() || (origin.isNew() && (own != null || membership.hasWaited()))) {
+                warnOfLoss();
+            } else if (own != null && own.from().isAfter(position.from())) {
+                session.warn("The history of the job at " + path + " has gone back from " + own.from() + " to "
+                        + position.from()
+                        + ", for example in a restore. The times in between count as missed, and may run again.");
+            }
+            if (!runs.isEmpty()
+                    && last(runs).outcome() == JobRun.Outcome.LEFT
+                    && !JobRuns.isNotStarted(last(runs))
+                    && (!runs.equals(stored.runs()) || !stored.reports().isEmpty())) {
+                session.warn(
+                        "The run of the job at " + path + " for " + last(runs).due() + " was abandoned by "
+                                + last(runs).instance() + ", which died or lost the leadership.");
+                position = planner.abandoned(position, now);
+            }
+            return write(stored, runs).isPresent();
+        }
+
+        private void warnOfLoss() {
+            session.warn("The history of the job at " + path + " was deleted. The job continues with the times after "
+                    + position.from() + ".");
+        }
+
+        private Optional<JobHistory.Snapshot> write(JobHistory.Snapshot before, List<JobRun> runs)
+                throws KeeperException, InterruptedException {
+            Optional<JobHistory.Snapshot> after = history.write(leadership, before, runs, position);
+            if (after.isPresent()) {
+                written = position;
+            }
+            return after;
+        }
+
+        /** Marks the runs of earlier leaders as abandoned, and drops those that a wrong clock started. */
+        private List<JobRun> corrected(JobHistory.Snapshot stored, Instant now)
+                throws KeeperException, InterruptedException {
+            List<JobRun> runs = stored.runs().stream()
+                    .filter(run -> !JobPlanner.isPremature(run, stored.writtenAt(), now))
+                    .map(run -> run.outcome() == JobRun.Outcome.RUNNING
+                            ? JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO)
+                            : run)
+                    .toList();
+            JobRun last = stored.runs().isEmpty() ? null : last(stored.runs());
+            if (last != null && runs.size() < stored.runs().size()) {
+                session.warn("The job at " + path + " has run for future times up to " + last.due()
+                        + ", because the clock of " + last.instance()
+                        + " was ahead. These runs are forgotten, and their times will run again.");
+                written = null;
+                if (runs.isEmpty()) {
+                    first = now;
+                    history.restart(now);
+                }
+            } else if (last != null && last.due().isAfter(now.plus(JobPlanner.CLOCK_TOLERANCE))) {
+                session.warn("The job at " + path + " waits, because it has already run for " + last.due()
+                        + " and the clock of " + instance + " shows an earlier time. Check that clock.");
+            }
+            return runs;
+        }
+
+        /** Returns false if this instance must not continue. */
+        private boolean runOnce(JobHistory.Snapshot stored, Instant due) throws KeeperException, InterruptedException {
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            synchronized (JobRunner.this) {
+                if (isStopping) {
+                    return false;
+                }
+                idle = ended;
+            }
+            JobRun run = new JobRun(due, clock.instant(), Duration.ZERO, JobRun.Outcome.RUNNING, instance);
+            // From here on the run may be recorded even if no reply comes, so its outcome must be stored one way or the
+            // other.
+            JobRun unrecorded = JobRuns.notStarted(run);
+            position = planner.started(position, due);
+            try {
+                Optional<JobHistory.Snapshot> started = write(
+                        stored,
+                        with(
+                                stored.runs(),
+                                run,
+                                other -> JobRuns.isNotStarted(other)
+                                        && other.due().equals(due)));
+                if (started.isEmpty() || !leadership.isCurrent()) {
+                    return false;
+                }
+                unrecorded = perform(run);
+                idleSince = clock.instant();
+                if (write(started.get(), with(started.get().runs(), unrecorded, JobRuns.sameAttemptAs(run)))
+                        .isEmpty()) {
+                    return false;
+                }
+                unrecorded = null;
+                return true;
+            } finally {
+                if (unrecorded != null) {
+                    report(unrecorded);
+                }
+                ended.complete(null);
+            }
+        }
+
+        private JobRun perform(JobRun run) {
+            long startNanos = System.nanoTime();
+            Throwable failure = null;
+            OptionalInt exitCode = OptionalInt.empty();
+            runningThread = Thread.currentThread();
+            try {
+                exitCode = work.run(run.due(), leadership);
+            } catch (Throwable e) { // an Error in user code too
+                failure = e;
+            } finally {
+                runningThread = null;
+            }
+            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+            // The lease ends before the interrupt is sent. While it is valid, an interrupt is the work's own.
+            boolean unused = Thread.interrupted();
+            boolean isCutShort = !leadership.isCurrent();
+            if (failure != null && !(isCutShort && failure instanceof InterruptedException)) {
+                System.getLogger("io.matriarch.candidate")
+                        .log(Level.WARNING, "The run of the job at " + path + " for " + run.due() + " threw", failure);
+            }
+            if (isCutShort) {
+                // Work that is interrupted often returns normally, so a return does not show that it is complete.
+                session.warn("The run of the job at " + path + " for " + run.due()
+                        + " counts as abandoned, because this instance stopped or lost the leadership before"
+                        + " it ended.");
+                Thread.currentThread().interrupt(); // the next write must not block
+                return JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO);
+            }
+            if (failure != null) {
+                session.warn("A run of the job at " + path + " failed: " + failure);
+            }
+            return exitCode.isPresent()
+                    ? JobRuns.exited(run, exitCode.getAsInt(), took)
+                    : JobRuns.ended(run, failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
+        }
+
+        /** Keeps trying in the background. Waits briefly, so that the next leader usually finds the report when it starts. */
+        private void report(JobRun run) {
+            CompletableFuture<Void> stored = new CompletableFuture<>();
+            reported = stored;
+            session.userThreads().execute(() -> {
+                try {
+                    history.report(run);
+                } catch (KeeperException | InterruptedException | IllegalStateException e) {
+                    // The session is closed or may not write. The run counts as abandoned.
+                } finally {
+                    stored.complete(null);
+                }
+            });
+            stored.copy()
+                    .completeOnTimeout(null, leadership.timeToStop().toNanos() / 2, TimeUnit.NANOSECONDS)
+                    .join();
+        }
+    }
+
+    private static JobRun last(List<JobRun> runs) {
+        return runs.get(runs.size() - 1);
+    }
+
+    /** Puts a run in the place of the one that it replaces, or at the end. */
+    private static List<JobRun> with(List<JobRun> runs, JobRun run, Predicate<JobRun> isReplaced) {
+        List<JobRun> next = new ArrayList<>(runs);
+        if (runs.stream().anyMatch(isReplaced)) {
+            next.replaceAll(other -> isReplaced.test(other) ? run : other);
+        } else {
+            next.add(run);
+        }
+        return next;
+    }
+}

@@ -1,0 +1,221 @@
+package io.matriarch.candidate.internal.queue;
+
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * A claim on an item in the head of the queue: an ephemeral znode, the mark, with a random token as its content. Thread-safe.
+ *
+ * <p>If an operator deletes the mark, another consumer creates one with the same path. A deletion can depend only on the version, so
+ * successive claims give their marks different versions. The marks of earlier layouts have version 0.
+ */
+final class HeadClaim implements QueueClaim {
+    private static final int MARK_VERSIONS = 8;
+
+    private final Session session;
+    private final ZooKeeper client;
+    private final String name;
+    private final String item;
+    private final String mark;
+    private final byte[] token = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+
+    private volatile byte[] content = new byte[0];
+    private volatile long fencingToken;
+    private volatile int deliveries;
+    private volatile int markVersion = 1;
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    /** An earlier completion may have been applied. */
+    private volatile boolean mayBeCompleted;
+
+    private HeadClaim(Session session, ZooKeeper client, QueueLayout layout, String name) {
+        this.session = session;
+        this.client = client;
+        this.name = name;
+        this.item = layout.items() + "/" + name;
+        this.mark = layout.taken() + "/" + name;
+    }
+
+    /** Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds. */
+    static Optional<QueueClaim> tryClaim(Session session, BlockingRequests calls, QueueLayout layout, String name)
+            throws KeeperException, InterruptedException {
+        HeadClaim claim = new HeadClaim(session, calls.client(), layout, name);
+        boolean isSettled = false;
+        try {
+            Attempt attempt = claim.acquire(calls.on(claim.client), layout);
+            isSettled = attempt != Attempt.ORPHANED;
+            return attempt == Attempt.CLAIMED ? Optional.of(claim) : Optional.empty();
+        } catch (KeeperException.SessionExpiredException e) {
+            return Optional.empty();
+        } finally {
+            if (!isSettled) {
+                claim.deleteMarkIfOwned();
+            }
+        }
+    }
+
+    private enum Attempt {
+        CLAIMED,
+        LOST,
+        /** The mark may exist although its item is gone. */
+        ORPHANED
+    }
+
+    private Attempt acquire(BlockingRequests calls, QueueLayout layout) throws KeeperException, InterruptedException {
+        boolean isCounted = true;
+        BlockingRequests.Outcome outcome = calls.multi(claimOps(true));
+        if (outcome.failedAt(0, Code.NONODE)) {
+            calls.make(layout.taken(), new byte[0]);
+            outcome = calls.multi(claimOps(true));
+        }
+        if (outcome.failedAt(1, Code.NOAUTH)) {
+            markVersion = 0; // the session's ACL does not allow writing
+            outcome = calls.multi(claimOps(true));
+        }
+        if (outcome.code() == Code.NOAUTH && outcome.failedOp() > 0) {
+            isCounted = false; // the item's ACL allows only reading
+            outcome = calls.multi(claimOps(false));
+        }
+        if (!outcome.isOk(Code.NODEEXISTS, Code.NONODE) && !outcome.wasRetried()) {
+            return Attempt.LOST;
+        }
+        BlockingRequests.Znode read = calls.read(item).orElse(null);
+        if (read == null) {
+            return Attempt.ORPHANED;
+        }
+        fencingToken = read.stat().getPzxid(); // the zxid of the claim
+        deliveries = Math.max(1, QueueLayout.deliveriesOf(name, read.stat()));
+        content = read.content();
+        if ((outcome.wasRetried() || !isCounted) && !readMark(calls)) {
+            return Attempt.LOST;
+        }
+        return raiseMarkVersion(calls) || readMark(calls) ? Attempt.CLAIMED : Attempt.LOST;
+    }
+
+    /** Returns whether the mark is this claim's. */
+    private boolean readMark(BlockingRequests calls) throws KeeperException, InterruptedException {
+        BlockingRequests.Znode found = calls.read(mark).orElse(null);
+        if (found == null || !isToken(found.content())) {
+            return false;
+        }
+        fencingToken = found.stat().getCzxid();
+        markVersion = found.stat().getVersion();
+        return true;
+    }
+
+    private List<Op> claimOps(boolean isCounted) {
+        List<Op> ops = new ArrayList<>(List.of(Op.create(mark, token, session.acl(), CreateMode.EPHEMERAL)));
+        if (markVersion > 0) {
+            ops.add(Op.setData(mark, token, 0));
+        }
+        if (isCounted) {
+            // A child that is created and deleted at once counts the delivery in the item's cversion, without rewriting
+            // its content.
+            String tick = item + "/delivery";
+            ops.add(Op.create(tick, new byte[0], session.acl(), CreateMode.PERSISTENT));
+            ops.add(Op.delete(tick, -1));
+        } else {
+            ops.add(Op.check(item, -1));
+        }
+        return ops;
+    }
+
+    /** Makes the version differ from those of the item's previous marks. Returns false if the mark must be read to know its state. */
+    private boolean raiseMarkVersion(BlockingRequests calls) throws KeeperException, InterruptedException {
+        int wanted = markVersion == 0 ? 0 : 1 + (deliveries - 1) % MARK_VERSIONS;
+        List<Op> ops = IntStream.range(markVersion, wanted)
+                .mapToObj(version -> Op.setData(mark, token, version))
+                .toList();
+        markVersion = wanted;
+        return ops.isEmpty() || calls.multi(ops).isOk(Code.NONODE, Code.BADVERSION);
+    }
+
+    private boolean isToken(byte[] found) {
+        return Arrays.equals(found, token);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public byte[] content() {
+        return content;
+    }
+
+    @Override
+    public long fencingToken() {
+        return fencingToken;
+    }
+
+    @Override
+    public int deliveries() {
+        return deliveries;
+    }
+
+    @Override
+    public boolean complete() throws KeeperException, InterruptedException {
+        if (isOver.get()) {
+            return false;
+        }
+        boolean wasAttempted = mayBeCompleted;
+        mayBeCompleted = true;
+        BlockingRequests calls = new BlockingRequests(session);
+        boolean isDone = false;
+        try {
+            BlockingRequests.Outcome outcome =
+                    calls.on(client).multi(List.of(Op.delete(mark, markVersion), Op.delete(item, -1)));
+            isDone = outcome.isOk(Code.NONODE, Code.BADVERSION)
+                    || (outcome.failedAt(0, Code.NONODE)
+                            && (outcome.wasRetried() || wasAttempted)
+                            && calls.exists(item) == null);
+        } catch (KeeperException.SessionExpiredException e) {
+            // Restarted servers may still hold the session and its mark.
+        }
+        isOver.set(true);
+        if (!isDone) {
+            deleteMarkIfOwned();
+        }
+        return isDone;
+    }
+
+    @Override
+    public boolean release(long delayNanos) {
+        if (!isOver.compareAndSet(false, true)) {
+            return false;
+        }
+        if (delayNanos > 0) {
+            session.later(delayNanos, this::deleteMarkIfOwned);
+            return true;
+        }
+        // Without a read first, so that the caller's next take finds the item.
+        client.delete(
+                mark,
+                markVersion,
+                (code, path, context) -> {
+                    if (ResultCodes.codeOf(code) != Code.OK) {
+                        deleteMarkIfOwned();
+                    }
+                },
+                null);
+        return true;
+    }
+
+    private void deleteMarkIfOwned() {
+        session.services().cleanup().deleteIfOwned(client, mark, this::isToken);
+    }
+}

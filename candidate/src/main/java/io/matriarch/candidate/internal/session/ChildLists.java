@@ -1,0 +1,216 @@
+package io.matriarch.candidate.internal.session;
+
+import io.matriarch.candidate.internal.concurrent.SerialExecutor;
+import io.matriarch.candidate.internal.znode.Limits;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists children without endangering the session. ZooKeeper's client closes its connection when a reply exceeds {@code jute.maxbuffer} and
+ * reports only a connection loss, so a recipe that retries would disconnect every other recipe again and again. The protocol gives the
+ * number of children but not the size of their names. A list that may be too large is therefore tried on a temporary session first, and
+ * is answered with {@link ResultCodes#LIST_TOO_LARGE} if it is. Thread-safe.
+ */
+public final class ChildLists {
+    /** Names are assumed to be shorter than this until a list shows otherwise. */
+    private static final int ASSUMED_NAME_BYTES = 256;
+    /** The length field and one character. */
+    private static final int MIN_NAME_BYTES = 5;
+    /** After this many lost replies in a row, the list itself is the suspect. */
+    private static final int SUSPICIOUS_LOSSES = 2;
+
+    private static final int REMEMBERED_PATHS = 4096;
+    private static final long TRUST_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final SessionKeeper.ClientFactory clients;
+    private final SerialExecutor probes;
+    /** The least recently used path comes first. */
+    private final Map<String, Size> sizes = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The last observation of a list. For one that is too large, {@code bytes} is {@link Integer#MAX_VALUE}. */
+    private record Size(int count, int bytes, int losses, long atNanos) {
+        boolean isRecent() {
+            return System.nanoTime() - atNanos < TRUST_NANOS;
+        }
+    }
+
+    /** @param clients makes the temporary sessions */
+    ChildLists(SessionKeeper.ClientFactory clients, Executor threads) {
+        this.clients = clients;
+        this.probes = new SerialExecutor(threads);
+    }
+
+    /**
+     * Lists the children of a path.
+     *
+     * @param scope sets a watch unless it is null
+     * @param then receives an empty list unless the code is OK; runs on any thread and must not block
+     */
+    public void list(ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
+        new Listing(client, path, scope, then).start(false);
+    }
+
+    /** Trusts an observed size of any age, so that a handover after a long leadership needs no extra round trip. */
+    public void listCandidates(ZooKeeper client, String path, BiConsumer<Code, List<String>> then) {
+        new Listing(client, path, null, then).start(true);
+    }
+
+    /** For a caller that has just read the number of children. */
+    public void list(ZooKeeper client, String path, int count, BiConsumer<Code, List<String>> then) {
+        new Listing(client, path, null, then).counted(count);
+    }
+
+    private synchronized @Nullable Size sizeOf(String path) {
+        return sizes.get(path);
+    }
+
+    private synchronized void remember(String path, int count, int bytes, int losses) {
+        sizes.put(path, new Size(count, bytes, losses, System.nanoTime()));
+        if (sizes.size() > REMEMBERED_PATHS) {
+            sizes.remove(sizes.keySet().iterator().next());
+        }
+    }
+
+    private final class Listing {
+        private final ZooKeeper client;
+        private final String path;
+        private final @Nullable WatchScope scope;
+        private final BiConsumer<Code, List<String>> then;
+        private final int limit;
+
+        Listing(ZooKeeper client, String path, @Nullable WatchScope scope, BiConsumer<Code, List<String>> then) {
+            this.client = client;
+            this.path = path;
+            this.scope = scope;
+            this.then = then;
+            this.limit = client.getClientConfig()
+                    .getInt(ZKClientConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+        }
+
+        void start(boolean trustsOldSize) {
+            Size known = sizeOf(path);
+            if (known != null && known.losses == 0 && known.bytes < limit / 4 && (trustsOldSize || known.isRecent())) {
+                send();
+                return;
+            }
+            client.exists(
+                    path,
+                    false,
+                    (code, p, context, stat) -> {
+                        if (ResultCodes.codeOf(code) == Code.OK) {
+                            counted(stat.getNumChildren());
+                        } else {
+                            finish(ResultCodes.codeOf(code), null);
+                        }
+                    },
+                    null);
+        }
+
+        void counted(int count) {
+            if (!decide(count)) {
+                probes.execute(() -> {
+                    // An earlier probe may have measured the same list.
+                    if (!decide(count)) {
+                        probe(count);
+                    }
+                });
+            }
+        }
+
+        /** Sends or rejects the request if the size is clear; returns false if it needs a probe. */
+        private boolean decide(int count) {
+            Size known = sizeOf(path);
+            boolean wasTooLarge = known != null && known.bytes == Integer.MAX_VALUE;
+            if ((long) count * MIN_NAME_BYTES > limit
+                    || (known != null && wasTooLarge && known.isRecent() && count >= known.count * 0.9)) {
+                then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
+                return true;
+            }
+            long estimate = known == null || known.count == 0 || wasTooLarge
+                    ? (long) count * ASSUMED_NAME_BYTES
+                    : (long) count * known.bytes / known.count;
+            if (estimate > limit * 0.95 || wasTooLarge || (known != null && known.losses >= SUSPICIOUS_LOSSES)) {
+                return false;
+            }
+            send();
+            return true;
+        }
+
+        private void probe(int count) {
+            boolean isTooLarge = false;
+            try {
+                isTooLarge = failsOnTemporarySession();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (IOException | KeeperException | RuntimeException | Error e) {
+                // No verdict: the server admits no more connections, or the user's factory failed. The list may well
+                // fit.
+            }
+            if (isTooLarge) {
+                remember(path, count, Integer.MAX_VALUE, 0);
+                then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
+            } else {
+                send();
+            }
+        }
+
+        private boolean failsOnTemporarySession() throws IOException, KeeperException, InterruptedException {
+            for (int i = 0; i < SUSPICIOUS_LOSSES; i++) {
+                ZooKeeper temporary = clients.newClient(event -> {});
+                if (temporary == client) {
+                    return false; // the user's factory reuses its client, which must stay open
+                }
+                try {
+                    temporary.exists(path, false); // shows that the connection works
+                    try {
+                        temporary.getChildren(path, false);
+                        return false;
+                    } catch (KeeperException.ConnectionLossException e) {
+                        // Once may be a coincidence.
+                    }
+                } finally {
+                    temporary.close();
+                }
+            }
+            return true;
+        }
+
+        private void send() {
+            BiConsumer<Code, @Nullable List<String>> answered = (code, names) -> {
+                if (code == Code.CONNECTIONLOSS) {
+                    Size known = sizeOf(path);
+                    remember(path, 0, 0, known == null ? 1 : known.losses + 1);
+                }
+                finish(code, names);
+            };
+            if (scope == null) {
+                client.getChildren(
+                        path,
+                        false,
+                        (code, p, context, names) -> answered.accept(ResultCodes.codeOf(code), names),
+                        null);
+            } else {
+                scope.getChildren(client, path, answered);
+            }
+        }
+
+        private void finish(Code code, @Nullable List<String> names) {
+            List<String> found = names == null ? List.of() : names;
+            if (code == Code.OK || code == Code.NONODE) {
+                remember(path, found.size(), Limits.listBytes(found), 0);
+            }
+            then.accept(code, found);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.matriarch.candidate.internal.will;
+
+import io.matriarch.candidate.LastWill;
+import io.matriarch.candidate.Witness;
+import io.matriarch.candidate.internal.ContainerLifetime;
+import io.matriarch.candidate.internal.session.Session;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.zookeeper.ZooKeeper;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the witness of a session: the application's if it supplied one, otherwise the host's service, then the process's own shell. */
+public final class WitnessSelector {
+    private static final String CONTAINER_ADVICE =
+            ", so the kernel kills its own witness too. Run 'matriarch witness' as a sidecar,"
+                    + " or use an init process that outlives this process by a second (see docs/last-will.md).";
+
+    private @Nullable Supplier<? extends Witness> chosen;
+    private boolean isOwnWanted;
+    private Consumer<Boolean> listener = isLeft -> {};
+
+    public void choose(Supplier<? extends Witness> witness) {
+        chosen = witness;
+    }
+
+    /** Allows starting a witness process if the host has no witness service. */
+    public void wantOwn() {
+        isOwnWanted = true;
+    }
+
+    /** Sets the listener that is notified when the session gains or loses its last will. */
+    public void tell(Consumer<Boolean> told) {
+        listener = told;
+    }
+
+    /** Creates the keeper of the last wills for {@code session}. */
+    public WillKeeper keeper(Session session, Function<ZooKeeper, LastWill> wills) {
+        return new WillKeeper(session, () -> sources(session.userThreads()), wills, listener);
+    }
+
+    /** Returns the sources that are currently available, in order of preference. */
+    List<WillKeeper.Source> sources(Executor threads) {
+        Supplier<? extends Witness> given = chosen;
+        if (given != null) {
+            return List.of(new WillKeeper.Source("application", given::get, null));
+        }
+        if (WitnessSocket.isDisabled()) {
+            return List.of();
+        }
+        List<WillKeeper.Source> sources = new ArrayList<>();
+        String socket = WitnessSocket.path();
+        if (socket != null) {
+            sources.add(new WillKeeper.Source("service", () -> WitnessSocket.connect(Path.of(socket), threads), null));
+        }
+        if (isOwnWanted) {
+            String risk = ContainerLifetime.whyItEndsWithThisProcess()
+                    .map(reason -> reason + CONTAINER_ADVICE)
+                    .orElse(null);
+            sources.add(new WillKeeper.Source("shell", () -> WitnessShell.start(threads), risk));
+        }
+        return sources;
+    }
+}

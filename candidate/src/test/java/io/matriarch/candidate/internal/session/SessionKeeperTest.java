@@ -1,0 +1,35 @@
+package io.matriarch.candidate.internal.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.candidate.internal.concurrent.UserThreads;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class SessionKeeperTest {
+    /** Else it would wait for ever: a lock that is asked for just then, for instance. */
+    @Test
+    void whoeverComesWhileTheSessionIsClosed_isToldThatItIsOver() throws Exception {
+        SessionThread thread = new SessionThread("session");
+        SessionKeeper keeper = new SessionKeeper(
+                watcher -> {
+                    throw new IllegalStateException("no session was asked for");
+                },
+                thread,
+                new UserThreads("listener"),
+                () -> "",
+                10_000);
+        CompletableFuture<Void> told = new CompletableFuture<>();
+        thread.run(() -> keeper.abandon(() -> keeper.follow(new SessionListener() {
+            @Override
+            public void closed() {
+                told.complete(null);
+            }
+        })));
+        assertThat(told.get(30, TimeUnit.SECONDS)).isNull();
+        thread.shutdown();
+    }
+}
