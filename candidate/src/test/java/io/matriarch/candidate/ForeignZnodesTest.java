@@ -2,7 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.candidate.internal.election.ForeignZnodes;
+import io.matriarch.candidate.internal.election.ElectionInternals;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.time.Duration;
 import java.util.List;
@@ -93,14 +93,22 @@ class ForeignZnodesTest extends TwoSessions {
     void namesOfTheSameLibrary_andChildrenWithoutANumber_areNotReported() {
         UUID id = UUID.randomUUID();
         for (LockLayout layout : LockLayout.values()) {
-            new ForeignZnodes(Internals.of(session), "/lock", layout.write(), warnings::add)
-                    .inspect(List.of(
+            ElectionInternals.reportForeignZnodes(
+                    Internals.of(session),
+                    "/lock",
+                    layout.write(),
+                    warnings::add,
+                    List.of(
                             layout.read().prefix(id, 0) + "0000000001",
                             layout.write().prefix(id, 0) + "0000000002",
                             "nested"));
         }
-        new ForeignZnodes(Internals.of(session), "/race", ZnodeNaming.CANDIDATE, warnings::add)
-                .inspect(List.of(
+        ElectionInternals.reportForeignZnodes(
+                Internals.of(session),
+                "/race",
+                ZnodeNaming.CANDIDATE,
+                warnings::add,
+                List.of(
                         ZnodeNaming.CANDIDATE.prefix(id, 7) + "0000000001",
                         ZnodeNaming.WRITE.prefix(id, 0) + "0000000002"));
 

@@ -1,4 +1,7 @@
-/** Classes that the candidate library shares with Matriarch's commands. They are not a public API and may change in any release. */
+/**
+ * Checks of the process's environment, which Matriarch's commands use too. The subpackages implement the library. They use the records,
+ * enums and interfaces of the public package, but never its facades. Nothing here is a public API, and it may change in any release.
+ */
 @NullMarked
 package io.matriarch.candidate.internal;
 

@@ -34,14 +34,14 @@ public final class ForeignZnodes {
     /** Null unless the candidate leads. */
     private @Nullable LeaderWatch watch;
 
-    public ForeignZnodes(Session session, String parent, ZnodeNaming own, Consumer<String> warnings) {
+    ForeignZnodes(Session session, String parent, ZnodeNaming own, Consumer<String> warnings) {
         this.session = session;
         this.parent = parent;
         this.own = own;
         this.warnings = warnings;
     }
 
-    public void inspect(List<String> names) {
+    void inspect(List<String> names) {
         String warning = names.stream()
                 .filter(this::isForeign)
                 .findFirst()

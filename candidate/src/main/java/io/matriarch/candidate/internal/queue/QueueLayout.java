@@ -13,7 +13,7 @@ import org.apache.zookeeper.data.Stat;
  * items/backlog/BUCKET/item-UUID-ID-NUMBER     the rest; see {@link QueueBacklog}
  * taken/item-UUID-ID-NUMBER                    ephemeral: a consumer's claim (layout version 1)
  * waiting/MILLIS-UUID                          ephemeral: an idle consumer; see {@link IdleConsumer}
- * receipts/receipt-UUID                        see {@link Receipts}
+ * receipts/receipt-UUID                        see {@code Receipts}
  * overflow/BUCKET/item-UUID-ID-NUMBER          a claimed item; see {@link OverflowClaim}
  * overflow/BUCKET.owner                        ephemeral: the claim on all items of that bucket
  * </pre>

@@ -124,7 +124,7 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
         }
     }
 
-    /** The highest zxid that the client has seen, or 0. ZooKeeper offers it only to subclasses, and a {@link ClientFactory} makes none. */
+    /** The highest zxid that the client has seen, or 0. ZooKeeper offers it only to subclasses, and a {@code ClientFactory} makes none. */
     long lastZxid(ZooKeeper client) {
         try {
             Field connection = ZooKeeper.class.getDeclaredField("cnxn");

@@ -4,7 +4,7 @@ import org.apache.zookeeper.KeeperException.Code;
 
 /** Classifies and describes the result codes of requests. */
 public final class ResultCodes {
-    /** Stands for a list of children that exceeds {@code jute.maxbuffer}; see {@link ChildLists}. No server sends this code. */
+    /** Stands for a list of children that exceeds {@code jute.maxbuffer}; see {@code ChildLists}. No server sends this code. */
     public static final Code LIST_TOO_LARGE = Code.DATAINCONSISTENCY;
 
     private ResultCodes() {}

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of one kind of queued znode, in this library or another (CLIENT-20.4). {@link Layout} and {@link LockLayout} choose from these.
+ * The names of one kind of queued znode, in this library or another (CLIENT-20.4). {@code Layout} and {@code LockLayout} choose from these.
  */
 public enum ZnodeNaming {
     CANDIDATE(Family.MATRIARCH, "_c_", "-candidate-"),
