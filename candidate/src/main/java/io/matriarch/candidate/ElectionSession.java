@@ -223,7 +223,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns whether a {@link Witness} will close the session immediately if this process dies. */
     public boolean hasLastWill() {
-        return will.isLeft();
+        return will.hasWill();
     }
 
     /**
@@ -363,7 +363,7 @@ public final class ElectionSession implements AutoCloseable {
 
         /** Notifies the listener, on its own thread, each time the session gains or loses its last will. */
         public Builder onLastWillChange(Consumer<Boolean> listener) {
-            witness.tell(Objects.requireNonNull(listener, "listener"));
+            witness.onChange(Objects.requireNonNull(listener, "listener"));
             return this;
         }
 

@@ -49,7 +49,7 @@ class CounterTest extends TwoSessions {
     }
 
     @Test
-    void additionWhoseAnswerIsLost_countsOnce() throws Exception {
+    void additionWhoseReplyIsLost_countsOnce() throws Exception {
         Counter counter = one.counter("/counts/b");
         assertThat(counter.get()).isZero();
         for (int i = 1; i <= 4; i++) {

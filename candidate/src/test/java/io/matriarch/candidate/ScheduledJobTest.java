@@ -70,7 +70,7 @@ class ScheduledJobTest {
     }
 
     @Test
-    void jobWhoseInstanceLeaves_goesOnWithTheNextMomentElsewhere() throws Exception {
+    void jobWhoseInstanceLeaves_continuesOnAnotherInstance() throws Exception {
         ScheduledJob mine = one.job(PATH, SCHEDULE, runs::add);
         assertThat(runs.poll(30, TimeUnit.SECONDS)).isNotNull();
         ScheduledJob theirs = two.job(PATH, SCHEDULE, runs::add);

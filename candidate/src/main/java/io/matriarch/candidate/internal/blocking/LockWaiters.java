@@ -19,15 +19,15 @@ public final class LockWaiters {
     /** Readers that wait for nobody would otherwise take turns, at several round trips each. */
     private static final int MAX_ADMITTED_READERS = 256;
 
-    private final Map<String, Line> lines = new HashMap<>();
+    private final Map<String, WaitQueue> queues = new HashMap<>();
 
     /** The callers of one path. A caller leaves when it has the lock or gives up. */
-    private static final class Line {
+    private static final class WaitQueue {
         final Set<Ticket> admitted = new LinkedHashSet<>();
         final Set<Ticket> waiting = new LinkedHashSet<>();
         final int capacity;
 
-        Line(int capacity) {
+        WaitQueue(int capacity) {
             this.capacity = capacity;
         }
     }
@@ -52,32 +52,33 @@ public final class LockWaiters {
     }
 
     private synchronized Ticket join(String path, int capacity, boolean isShared) {
-        Line line = lines.computeIfAbsent(path, key -> new Line(capacity));
-        Ticket ticket = new Ticket(path, line, isShared);
-        line.waiting.add(ticket);
-        if (isBlocked(line)) {
+        WaitQueue queue = queues.computeIfAbsent(path, key -> new WaitQueue(capacity));
+        Ticket ticket = new Ticket(path, queue, isShared);
+        queue.waiting.add(ticket);
+        if (isBlocked(queue)) {
             ticket.blocked.complete(null);
         }
-        admit(line);
+        admit(queue);
         return ticket;
     }
 
-    private static boolean isBlocked(Line line) {
-        return line.admitted.stream().anyMatch(ticket -> ticket.isQueued);
+    private static boolean isBlocked(WaitQueue queue) {
+        return queue.admitted.stream().anyMatch(ticket -> ticket.isQueued);
     }
 
-    private static boolean hasRoom(Line line, Ticket next) {
-        return line.admitted.size() < line.capacity
+    private static boolean hasRoom(WaitQueue queue, Ticket next) {
+        return queue.admitted.size() < queue.capacity
                 || (next.isShared
-                        && line.admitted.size() < MAX_ADMITTED_READERS
-                        && line.admitted.stream().allMatch(ticket -> ticket.isShared && !ticket.isQueued));
+                        && queue.admitted.size() < MAX_ADMITTED_READERS
+                        && queue.admitted.stream().allMatch(ticket -> ticket.isShared && !ticket.isQueued));
     }
 
-    private static void admit(Line line) {
-        while (!line.waiting.isEmpty() && hasRoom(line, line.waiting.iterator().next())) {
-            Ticket next = line.waiting.iterator().next();
-            line.waiting.remove(next);
-            line.admitted.add(next);
+    private static void admit(WaitQueue queue) {
+        while (!queue.waiting.isEmpty()
+                && hasRoom(queue, queue.waiting.iterator().next())) {
+            Ticket next = queue.waiting.iterator().next();
+            queue.waiting.remove(next);
+            queue.admitted.add(next);
             next.turn.complete(null);
         }
     }
@@ -85,7 +86,7 @@ public final class LockWaiters {
     /** One caller's place. */
     public final class Ticket implements AutoCloseable {
         private final String path;
-        private final Line line;
+        private final WaitQueue queue;
         private final boolean isShared;
         private final CompletableFuture<Void> turn = new CompletableFuture<>();
         /** Completes when an earlier caller has found the lock held, which blocks this one too. */
@@ -93,10 +94,10 @@ public final class LockWaiters {
 
         private boolean isQueued;
 
-        private Ticket(String path, Line line, boolean isShared) {
+        private Ticket(String path, WaitQueue queue, boolean isShared) {
             this.isShared = isShared;
             this.path = path;
-            this.line = line;
+            this.queue = queue;
         }
 
         /** Waits until the caller may create its znode. While the lock may be free, the wait counts as one for the servers. */
@@ -107,11 +108,11 @@ public final class LockWaiters {
         /** Records that this caller's znode waits behind another. */
         public void queued() {
             synchronized (LockWaiters.this) {
-                if (line.admitted.contains(this)) {
-                    boolean isKnown = isBlocked(line);
+                if (queue.admitted.contains(this)) {
+                    boolean isKnown = isBlocked(queue);
                     isQueued = true;
                     if (!isKnown) {
-                        line.waiting.forEach(other -> other.blocked.complete(null));
+                        queue.waiting.forEach(other -> other.blocked.complete(null));
                     }
                 }
             }
@@ -120,11 +121,11 @@ public final class LockWaiters {
         @Override
         public void close() {
             synchronized (LockWaiters.this) {
-                line.waiting.remove(this);
-                line.admitted.remove(this);
-                admit(line);
-                if (line.admitted.isEmpty()) {
-                    lines.remove(path, line);
+                queue.waiting.remove(this);
+                queue.admitted.remove(this);
+                admit(queue);
+                if (queue.admitted.isEmpty()) {
+                    queues.remove(path, queue);
                 }
             }
         }

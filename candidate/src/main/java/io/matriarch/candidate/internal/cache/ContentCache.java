@@ -29,8 +29,8 @@ public final class ContentCache implements AutoCloseable, SessionListener {
     /** The mzxid of the content that was read last, or -1 if the znode did not exist. */
     private long readZxid = -1;
 
-    private Optional<byte[]> told = Optional.empty();
-    private boolean isAnythingTold;
+    private Optional<byte[]> reported = Optional.empty();
+    private boolean hasReported;
     private volatile boolean isClosed;
 
     private ContentCache(Session session, String path, Consumer<Optional<byte[]>> listener) {
@@ -81,32 +81,32 @@ public final class ContentCache implements AutoCloseable, SessionListener {
         if (isClosed || !session.keeper().hasClient()) {
             return; // connected() follows
         }
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         ZooKeeper client = session.keeper().client();
         watches.getData(client, path, (code, bytes, stat) -> session.keeper().runFor(client, () -> {
-            if (asked == generation) {
+            if (requestGeneration == generation) {
                 readZxid = zxidOf(stat);
-                answered(client, asked, code, bytes == null ? new byte[0] : bytes);
+                answered(client, requestGeneration, code, bytes == null ? new byte[0] : bytes);
             }
         }));
     }
 
-    private void answered(ZooKeeper client, int asked, Code code, byte[] bytes) {
+    private void answered(ZooKeeper client, int requestGeneration, Code code, byte[] bytes) {
         switch (code) {
-            case OK -> tell(Optional.of(bytes));
-            case NONODE -> awaitCreation(client, asked);
+            case OK -> report(Optional.of(bytes));
+            case NONODE -> awaitCreation(client, requestGeneration);
             default -> retryLater(code);
         }
     }
 
-    private void awaitCreation(ZooKeeper client, int asked) {
+    private void awaitCreation(ZooKeeper client, int requestGeneration) {
         watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (asked != generation) {
+            if (requestGeneration != generation) {
                 return;
             }
             switch (code) {
                 case OK -> read();
-                case NONODE -> tell(Optional.empty());
+                case NONODE -> report(Optional.empty());
                 default -> retryLater(code);
             }
         }));
@@ -118,21 +118,21 @@ public final class ContentCache implements AutoCloseable, SessionListener {
             return; // connected() follows
         }
         problem.failed(code, "reading " + path + ": " + ResultCodes.text(code));
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         session.later(RETRY_NANOS, () -> {
-            if (asked == generation) {
+            if (requestGeneration == generation) {
                 read();
             }
         });
     }
 
-    private void tell(Optional<byte[]> now) {
+    private void report(Optional<byte[]> now) {
         problem.clear();
-        if (isAnythingTold && Arrays.equals(now.orElse(null), told.orElse(null))) {
+        if (hasReported && Arrays.equals(now.orElse(null), reported.orElse(null))) {
             return;
         }
-        isAnythingTold = true;
-        told = now;
+        hasReported = true;
+        reported = now;
         listener.offer(now);
     }
 

@@ -42,8 +42,8 @@ public final class MemberCache implements AutoCloseable, SessionListener {
     private final Set<String> reading = new HashSet<>();
 
     private List<String> others = List.of();
-    private @Nullable List<Member> toldMembers;
-    private List<String> toldOthers = List.of();
+    private @Nullable List<Member> reportedMembers;
+    private List<String> reportedOthers = List.of();
     private int generation;
     /** Incremented to ignore the reads of members that are in flight. */
     private int readGeneration;
@@ -157,40 +157,40 @@ public final class MemberCache implements AutoCloseable, SessionListener {
         if (!session.keeper().hasClient()) {
             return; // the session is closing, or connected() follows
         }
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         ZooKeeper client = session.keeper().client();
         session.services().childLists().list(client, path, watches, (code, children) -> session.keeper()
-                .runFor(client, () -> listed(client, asked, code, children)));
+                .runFor(client, () -> listed(client, requestGeneration, code, children)));
     }
 
-    private void listed(ZooKeeper client, int asked, Code code, List<String> children) {
-        if (asked != generation || isClosed) {
+    private void listed(ZooKeeper client, int requestGeneration, Code code, List<String> children) {
+        if (requestGeneration != generation || isClosed) {
             return;
         }
         switch (code) {
             case OK -> take(children);
-            case NONODE -> awaitFirst(client, asked);
+            case NONODE -> awaitFirst(client, requestGeneration);
             default -> failed(code, "listing " + path);
         }
     }
 
     /** Waits for the group's path to be created. It does not exist before the first member joins, or after it was empty for a while. */
-    private void awaitFirst(ZooKeeper client, int asked) {
+    private void awaitFirst(ZooKeeper client, int requestGeneration) {
         watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (asked != generation || isClosed) {
+            if (requestGeneration != generation || isClosed) {
                 return;
             }
             switch (code) {
                 case OK -> list();
-                case NONODE -> lookForRoot(client, asked);
+                case NONODE -> lookForRoot(client, requestGeneration);
                 default -> failed(code, "looking for " + path);
             }
         }));
     }
 
-    private void lookForRoot(ZooKeeper client, int asked) {
+    private void lookForRoot(ZooKeeper client, int requestGeneration) {
         session.keeper().lookForRoot(client, root -> {
-            if (asked != generation || isClosed) {
+            if (requestGeneration != generation || isClosed) {
                 return;
             }
             if (root == Code.OK) {
@@ -200,8 +200,8 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 problem.failed(root, why);
                 listener.refused(why);
                 session.later(RETRY_NANOS, () -> {
-                    if (asked == generation && !isClosed) {
-                        lookForRoot(client, asked);
+                    if (requestGeneration == generation && !isClosed) {
+                        lookForRoot(client, requestGeneration);
                     }
                 });
             } else {
@@ -219,9 +219,9 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 listener.refused(why);
             }
         }
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         session.later(RETRY_NANOS, () -> {
-            if (asked == generation && !isClosed) {
+            if (requestGeneration == generation && !isClosed) {
                 list();
             }
         });
@@ -241,16 +241,16 @@ public final class MemberCache implements AutoCloseable, SessionListener {
                 reads.add(name);
             }
         }
-        tellIfWhole();
+        reportIfComplete();
     }
 
     private void read(String name) {
         ZooKeeper client = session.keeper().present();
-        int asked = readGeneration;
+        int requestGeneration = readGeneration;
         if (client != null && !isClosed) {
             watches.getData(client, path + "/" + name, (code, content, stat) -> session.keeper()
                     .runFor(client, () -> {
-                        if (asked == readGeneration) {
+                        if (requestGeneration == readGeneration) {
                             answered(name, code, content, stat);
                         }
                     }));
@@ -270,10 +270,10 @@ public final class MemberCache implements AutoCloseable, SessionListener {
             known.remove(name);
             failed(code, "reading " + path + "/" + name);
         }
-        tellIfWhole();
+        reportIfComplete();
     }
 
-    private void tellIfWhole() {
+    private void reportIfComplete() {
         if (known.size() < names.size()) {
             return;
         }
@@ -286,10 +286,10 @@ public final class MemberCache implements AutoCloseable, SessionListener {
             members.add(member);
         }
         problem.clear();
-        if (!isClosed && !(members.equals(toldMembers) && others.equals(toldOthers))) {
-            toldMembers = List.copyOf(members);
-            toldOthers = others;
-            listener.changed(toldMembers, toldOthers);
+        if (!isClosed && !(members.equals(reportedMembers) && others.equals(reportedOthers))) {
+            reportedMembers = List.copyOf(members);
+            reportedOthers = others;
+            listener.changed(reportedMembers, reportedOthers);
         }
     }
 }

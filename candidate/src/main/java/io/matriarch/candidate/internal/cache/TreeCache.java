@@ -82,7 +82,7 @@ public final class TreeCache implements AutoCloseable, SessionListener {
         this.listening = new SerialExecutor(session.userThreads());
         this.problem = session.problems().newSlot();
         this.watches = WatchScope.onSessionThread(session, this::changed, this::recheck);
-        this.model = new TreeModel(root, this::tell);
+        this.model = new TreeModel(root, this::report);
     }
 
     public static TreeCache start(Session session, String path, Consumer<TreeEvent> listener) {
@@ -120,7 +120,7 @@ public final class TreeCache implements AutoCloseable, SessionListener {
 
     @Override
     public void connected(long sessionId, int timeoutMillis) {
-        begin();
+        restart();
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class TreeCache implements AutoCloseable, SessionListener {
     }
 
     /** Sets the watch before reading, so that it reports whatever changes during the scan. */
-    private void begin() {
+    private void restart() {
         stop();
         ZooKeeper client = session.keeper().present();
         if (isClosed || client == null) {
@@ -195,9 +195,9 @@ public final class TreeCache implements AutoCloseable, SessionListener {
 
     /** Runs tasks on the session's thread unless the generation or the client has changed. */
     private Executor ifCurrent(ZooKeeper client) {
-        int asked = generation;
+        int requestGeneration = generation;
         return task -> session.keeper().runFor(client, () -> {
-            if (asked == generation) {
+            if (requestGeneration == generation) {
                 task.run();
             }
         });
@@ -320,7 +320,7 @@ public final class TreeCache implements AutoCloseable, SessionListener {
         if (unlisted.isEmpty()) {
             isComplete = true;
             problem.clear();
-            tell(new TreeEvent.Complete(root));
+            report(new TreeEvent.Complete(root));
         }
     }
 
@@ -329,15 +329,15 @@ public final class TreeCache implements AutoCloseable, SessionListener {
             problem.failed(code, what + ": " + ResultCodes.text(code));
         }
         stop();
-        int asked = generation;
+        int requestGeneration = generation;
         session.later(RETRY_NANOS, () -> {
-            if (asked == generation) {
-                begin();
+            if (requestGeneration == generation) {
+                restart();
             }
         });
     }
 
-    private void tell(TreeEvent event) {
+    private void report(TreeEvent event) {
         if (undelivered.incrementAndGet() >= MAX_UNDELIVERED) {
             reads.pause(true);
         }

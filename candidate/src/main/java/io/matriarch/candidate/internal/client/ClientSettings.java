@@ -95,7 +95,7 @@ public final class ClientSettings {
         if (factory != null && (hosts != null || settings != null)) {
             throw new IllegalArgumentException("a ClientFactory cannot be combined with hosts or clientConfig");
         }
-        ConnectString servers = ConnectString.parse(connectString, settingsInForce());
+        ConnectString servers = ConnectString.parse(connectString, effectiveSettings());
         if (servers.isEmpty() && hosts == null && factory == null) {
             throw new IllegalArgumentException(
                     "'" + connectString + "' contains no server; expected host:port,host:port");
@@ -105,7 +105,7 @@ public final class ClientSettings {
 
     /** Throws IllegalArgumentException if the client could never log in. The settings of a factory's clients are not known yet. */
     public void requireUsableLogin() {
-        String obstacle = factory == null ? loginObstacle(settingsInForce()) : null;
+        String obstacle = factory == null ? loginObstacle(effectiveSettings()) : null;
         if (obstacle != null) {
             throw new IllegalArgumentException(obstacle);
         }
@@ -127,18 +127,18 @@ public final class ClientSettings {
                 : () -> "no client from the ClientFactory gets a session";
     }
 
-    private ZKClientConfig settingsInForce() {
+    private ZKClientConfig effectiveSettings() {
         ZKClientConfig given = settings;
         return given == null ? new ZKClientConfig() : given;
     }
 
     public ZooKeeper newClient(Watcher watcher) throws IOException {
-        return authenticated(made(watcher, seen -> seenHosts = seen));
+        return authenticated(create(watcher, seen -> seenHosts = seen));
     }
 
     /** A client for a short side task. The last will does not cover it. */
     public ZooKeeper newTemporaryClient(Watcher watcher) throws IOException {
-        return authenticated(made(watcher, seen -> {}));
+        return authenticated(create(watcher, seen -> {}));
     }
 
     private ZooKeeper authenticated(ZooKeeper client) throws IOException {
@@ -149,25 +149,25 @@ public final class ClientSettings {
         return client;
     }
 
-    private ZooKeeper made(Watcher watcher, Consumer<RecordingHostProvider> hostsInUse) throws IOException {
+    private ZooKeeper create(Watcher watcher, Consumer<RecordingHostProvider> hostsInUse) throws IOException {
         ClientFactory own = factory;
         if (own != null) {
             return own.newClient(connectString, timeoutMillis, watcher);
         }
-        ZKClientConfig inForce = settingsInForce();
-        if (inForce.getBoolean(ZKClientConfig.SECURE_CLIENT)
-                && inForce.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
+        ZKClientConfig effective = effectiveSettings();
+        if (effective.getBoolean(ZKClientConfig.SECURE_CLIENT)
+                && effective.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
             // Compat: the client's default socket ignores the TLS setting and would send plaintext.
-            inForce.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
+            effective.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
         }
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
         HostProvider provider = chosen == null ? null : chosen.get();
         if (provider == null) {
-            return new ZooKeeper(connectString, timeoutMillis, watcher, inForce);
+            return new ZooKeeper(connectString, timeoutMillis, watcher, effective);
         }
         RecordingHostProvider seen = new RecordingHostProvider(provider);
         hostsInUse.accept(seen);
-        return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, inForce);
+        return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, effective);
     }
 
     /** Returns the last will for the session of {@code client}. */

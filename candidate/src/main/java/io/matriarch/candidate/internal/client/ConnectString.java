@@ -14,7 +14,7 @@ public final class ConnectString {
     private static final int TIMEOUT_MILLIS = 1000;
 
     /** The maximum number of addresses to probe, which bounds the time of a diagnosis. */
-    private static final int MOST = 7;
+    private static final int MAX_PROBED = 7;
 
     private final List<InetSocketAddress> addresses;
     private final String chroot;
@@ -63,7 +63,8 @@ public final class ConnectString {
     /** Connects to each address and describes the result. May block for some seconds. */
     String diagnose() {
         return String.join(
-                "; ", addresses.stream().limit(MOST).map(this::diagnoseAddress).toList());
+                "; ",
+                addresses.stream().limit(MAX_PROBED).map(this::diagnoseAddress).toList());
     }
 
     private String diagnoseAddress(InetSocketAddress named) {

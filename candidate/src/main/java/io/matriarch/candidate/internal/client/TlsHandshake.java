@@ -45,10 +45,10 @@ public final class TlsHandshake {
                     enable(socket, protocols);
                 }
                 // Otherwise the trust manager of ZooKeeper's client verifies the host name.
-                boolean isOurs = X509Util.getFipsMode(settings)
+                boolean needsHostnameCheck = X509Util.getFipsMode(settings)
                         || settings.getProperty(names.getSslTruststoreLocationProperty(), "")
                                 .isEmpty();
-                if (isOurs && names.isServerHostnameVerificationEnabled(settings)) {
+                if (needsHostnameCheck && names.isServerHostnameVerificationEnabled(settings)) {
                     SSLParameters parameters = socket.getSSLParameters();
                     parameters.setEndpointIdentificationAlgorithm("HTTPS");
                     socket.setSSLParameters(parameters);

@@ -40,9 +40,9 @@ public final class SerialExecutor {
                 return;
             }
             isRunning = true;
-            AtomicBoolean hasBegun = new AtomicBoolean();
+            AtomicBoolean hasStarted = new AtomicBoolean();
             run = () -> {
-                if (hasBegun.compareAndSet(false, true)) {
+                if (hasStarted.compareAndSet(false, true)) {
                     runAll();
                 }
             };

@@ -33,7 +33,7 @@ final class Campaign {
 
     private enum Intent {
         /** Take part, and lead when first in the queue. */
-        STAND,
+        PARTICIPATE,
         /** Delete the znode, pause, and rejoin. */
         RESIGN,
         /** Hand the leadership to a named candidate, and rejoin behind it. */
@@ -46,13 +46,13 @@ final class Campaign {
     private final Outbox outbox = new Outbox();
     private final OwnZnode own;
     private final Tenure tenure;
-    private final QueuePosition place;
+    private final QueuePosition position;
     private final CampaignEvent.Handler handler = new EventHandler();
 
     /** The time of the current step, in monotonic nanoseconds. */
     private long now;
 
-    private Intent intent = Intent.STAND;
+    private Intent intent = Intent.PARTICIPATE;
     private boolean isFinished;
     private boolean isConnected;
 
@@ -82,7 +82,7 @@ final class Campaign {
         this.settings = settings;
         this.own = new OwnZnode(settings, ids, outbox);
         this.tenure = new Tenure(outbox, clock);
-        this.place = new QueuePosition(settings, outbox, tenure);
+        this.position = new QueuePosition(settings, outbox, tenure);
     }
 
     /**
@@ -95,10 +95,10 @@ final class Campaign {
         if (!isFinished) {
             // Checked before the event, so that a late confirmation cannot revive an expired lease.
             endLapsedLease();
-            if (!(event instanceof CampaignEvent.Reply answer) || outbox.isAwaited(answer.generation())) {
+            if (!(event instanceof CampaignEvent.Reply reply) || outbox.isAwaited(reply.generation())) {
                 event.dispatchTo(handler);
             }
-            if (settings.aim() == CampaignGoal.LEAD_ONCE && tenure.hasLed() && tenure.lease() == null) {
+            if (settings.goal() == CampaignGoal.LEAD_ONCE && tenure.hasLed() && tenure.lease() == null) {
                 close();
             }
         }
@@ -126,7 +126,7 @@ final class Campaign {
     /** The znode whose deletion this candidate has to notice: its predecessor's, or its own. Null while it leads or is not in the queue. */
     @Nullable
     String awaitedPath() {
-        return tenure.lease() == null ? place.watchedPath() : null;
+        return tenure.lease() == null ? position.watchedPath() : null;
     }
 
     /** Why this candidate cannot take part, or null. */
@@ -166,7 +166,7 @@ final class Campaign {
             own.sessionEnded(sessionId);
             sessionId = 0;
             outbox.ignorePendingReplies();
-            place.leave();
+            position.leave();
             retryAtNanos = Deadline.NEVER;
             if (!isGoneAsIntended()) {
                 takePart();
@@ -177,7 +177,7 @@ final class Campaign {
         public void on(CampaignEvent.ParentCreated event) {
             switch (event.code()) {
                 case OK, NODEEXISTS -> own.parentCreated();
-                case UNIMPLEMENTED -> own.containersNotOffered();
+                case UNIMPLEMENTED -> own.containersUnsupported();
                 case NONODE -> {
                     if (!own.createAboveParent()) {
                         refused("creating " + own.parent() + ": " + ResultCodes.rootMissing(settings.chroot()), false);
@@ -240,8 +240,8 @@ final class Campaign {
                         + ", not to 0x" + Long.toHexString(sessionId));
             } else {
                 tenure.read(own.path(), event.czxid());
-                problem = settings.aim() == CampaignGoal.BE_THERE ? null : problem;
-                if (place.isWatched(own.path())) {
+                problem = settings.goal() == CampaignGoal.MEMBERSHIP ? null : problem;
+                if (position.isWatched(own.path())) {
                     tenure.becomeEligible(now, sessionId, timeoutMillis);
                 }
             }
@@ -252,14 +252,14 @@ final class Campaign {
             switch (event.code()) {
                 case OK -> {
                     problem = null;
-                    outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), place.watched()));
+                    outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), position.watched()));
                     if (!tenure.hasRead(own.path())) {
                         outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
                     }
                 }
                 // The predecessor left after the list was read.
                 case NONODE -> list(false);
-                default -> failed(event.code(), "reading " + place.watched());
+                default -> failed(event.code(), "reading " + position.watched());
             }
         }
 
@@ -309,13 +309,13 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.NodeChanged event) {
-            if (place.isWatched(event.path())) {
+            if (position.isWatched(event.path())) {
                 list(false);
-                if (isConnected && intent == Intent.STAND && !event.path().equals(own.path())) {
+                if (isConnected && intent == Intent.PARTICIPATE && !event.path().equals(own.path())) {
                     // The list will probably show that this candidate is first.
                     tenure.prepare(now, own.path(), timeoutMillis);
                 }
-            } else if (place.watchedPath() != null && event.path().equals(own.path())) {
+            } else if (position.watchedPath() != null && event.path().equals(own.path())) {
                 list(false);
             }
         }
@@ -350,7 +350,7 @@ final class Campaign {
         public void on(CampaignEvent.StepAsideRequested event) {
             String to = event.successor();
             String name = ZnodePaths.nameOf(to);
-            if (intent != Intent.STAND || tenure.lease() == null) {
+            if (intent != Intent.PARTICIPATE || tenure.lease() == null) {
                 outbox.notifyListener(
                         CandidacyEvent.Warning.of("cannot step aside for " + name + ": this candidate does not lead"));
             } else {
@@ -369,7 +369,7 @@ final class Campaign {
     // --- From the list to leading or waiting ---
 
     private void list(boolean isAfterSync) {
-        place.leave();
+        position.leave();
         if (!settings.naming().isProtected()) {
             tenure.forgetRead(); // the name in the list may be another candidate's by now
         }
@@ -388,18 +388,18 @@ final class Campaign {
         } else if (intent == Intent.STEP_ASIDE) {
             stepAside(contenders, String.valueOf(own.name()));
         } else {
-            place.take(contenders, String.valueOf(own.name()), now, sessionId, timeoutMillis);
+            position.take(contenders, String.valueOf(own.name()), now, sessionId, timeoutMillis);
         }
     }
 
-    /** Handles a znode that is known not to exist. Creates it with {@code making} unless the candidate is leaving or pausing. */
-    private void missing(Runnable making) {
+    /** Handles a znode that is known not to exist. Creates it with {@code create} unless the candidate is leaving or pausing. */
+    private void missing(Runnable create) {
         tenure.end("its znode was deleted");
         tenure.forget();
         own.gone();
         if (!isGoneAsIntended() && restUntilNanos == Deadline.NEVER) {
             takePart();
-            making.run();
+            create.run();
         } else {
             problem = null;
         }
@@ -407,11 +407,11 @@ final class Campaign {
 
     private void stepAside(Contenders contenders, String name) {
         String to = String.valueOf(successor);
-        if (!place.giveTo(contenders, name, to)) {
+        if (!position.giveTo(contenders, name, to)) {
             outbox.notifyListener(CandidacyEvent.Warning.of(
                     "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
             takePart();
-            place.take(contenders, name, now, sessionId, timeoutMillis);
+            position.take(contenders, name, now, sessionId, timeoutMillis);
         }
     }
 
@@ -443,7 +443,7 @@ final class Campaign {
             list(own.isUncertain());
         } else {
             outbox.ignorePendingReplies();
-            place.leave();
+            position.leave();
             isGoneAsIntended();
         }
     }
@@ -464,7 +464,7 @@ final class Campaign {
     }
 
     private void withdraw() {
-        place.leave();
+        position.leave();
         tenure.becomeIneligible();
         outbox.request(generation -> new CampaignEffect.Withdraw(generation, own.path(), intent == Intent.LEAVE));
     }
@@ -489,12 +489,12 @@ final class Campaign {
     }
 
     private void takePart() {
-        intent = Intent.STAND;
+        intent = Intent.PARTICIPATE;
         successor = null;
     }
 
     private void endLapsedLease() {
-        if (tenure.endIfLapsed(now) && intent == Intent.STAND) {
+        if (tenure.endIfLapsed(now) && intent == Intent.PARTICIPATE) {
             unconfirmed();
         }
     }

@@ -88,7 +88,7 @@ final class CampaignClient {
                 acl,
                 mode,
                 (code, path, context, name, stat) ->
-                        tell(client, new CampaignEvent.ParentCreated(effect.generation(), ResultCodes.codeOf(code))),
+                        deliver(client, new CampaignEvent.ParentCreated(effect.generation(), ResultCodes.codeOf(code))),
                 null);
     }
 
@@ -99,7 +99,7 @@ final class CampaignClient {
                 content.forCreation(),
                 acl,
                 CreateMode.EPHEMERAL_SEQUENTIAL,
-                (code, path, context, name) -> tell(
+                (code, path, context, name) -> deliver(
                         client, new CampaignEvent.NodeCreated(effect.generation(), ResultCodes.codeOf(code), name)),
                 null);
     }
@@ -109,7 +109,7 @@ final class CampaignClient {
         AtomicInteger synced = sync(client);
         client.getEphemerals(
                 effect.pathPrefix(),
-                (code, context, paths) -> tell(
+                (code, context, paths) -> deliver(
                         client,
                         new CampaignEvent.OwnFound(
                                 effect.generation(),
@@ -125,7 +125,7 @@ final class CampaignClient {
         childLists.listCandidates(
                 client,
                 parent,
-                (code, names) -> tell(
+                (code, names) -> deliver(
                         client,
                         new CampaignEvent.Listed(
                                 effect.generation(),
@@ -174,7 +174,7 @@ final class CampaignClient {
     void confirm(CampaignEffect.Confirm effect) {
         ZooKeeper client = keeper.client();
         renewals.confirm(
-                client, effect.path(), code -> tell(client, new CampaignEvent.Confirmed(effect.generation(), code)));
+                client, effect.path(), code -> deliver(client, new CampaignEvent.Confirmed(effect.generation(), code)));
     }
 
     void withdraw(CampaignEffect.Withdraw effect) {
@@ -184,7 +184,7 @@ final class CampaignClient {
                 effect.path(),
                 -1,
                 (code, path, context) ->
-                        tell(client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))),
+                        deliver(client, new CampaignEvent.Withdrawn(effect.generation(), ResultCodes.codeOf(code))),
                 null);
     }
 
@@ -196,21 +196,21 @@ final class CampaignClient {
         client.multi(
                 ops,
                 (code, path, context, results) ->
-                        tell(client, new CampaignEvent.Yielded(effect.generation(), ResultCodes.codeOf(code))),
+                        deliver(client, new CampaignEvent.Yielded(effect.generation(), ResultCodes.codeOf(code))),
                 null);
     }
 
-    private interface ReadAnswer {
+    private interface ReadReply {
         CampaignEvent of(Code code, @Nullable Stat stat);
     }
 
     /** Uses getData, because exists would leave a watch on a missing znode (CLIENT-6.4). */
-    private void read(String path, ReadAnswer answer) {
+    private void read(String path, ReadReply reply) {
         ZooKeeper client = keeper.client();
-        watches.getData(client, path, (code, bytes, stat) -> tell(client, answer.of(code, stat)));
+        watches.getData(client, path, (code, bytes, stat) -> deliver(client, reply.of(code, stat)));
     }
 
-    private void tell(ZooKeeper asked, CampaignEvent event) {
-        keeper.runFor(asked, () -> events.accept(event));
+    private void deliver(ZooKeeper sender, CampaignEvent event) {
+        keeper.runFor(sender, () -> events.accept(event));
     }
 }

@@ -7,5 +7,5 @@ public enum CampaignGoal {
     /** Lead once. The campaign ends with that leadership. */
     LEAD_ONCE,
     /** Keep a znode, but never lead. */
-    BE_THERE
+    MEMBERSHIP
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * @param naming the naming scheme of the znodes
  * @param priority 0 to {@link ZnodeNaming#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
  * @param isPreemptible whether a leader also yields to a higher priority
- * @param aim the goal of the campaign
+ * @param goal the goal of the campaign
  * @param isSessionOwn whether the session serves only this campaign
  * @param blocks matches the earlier candidates that keep this one from leading; in an election, all
  * @param chroot the chroot of the session, or an empty string
@@ -20,7 +20,7 @@ public record CampaignSettings(
         ZnodeNaming naming,
         int priority,
         boolean isPreemptible,
-        CampaignGoal aim,
+        CampaignGoal goal,
         boolean isSessionOwn,
         Predicate<String> blocks,
         String chroot) {
@@ -32,10 +32,10 @@ public record CampaignSettings(
             ZnodeNaming naming,
             int priority,
             boolean isPreemptible,
-            CampaignGoal aim,
+            CampaignGoal goal,
             boolean isSessionOwn,
             Predicate<String> blocks) {
-        this(parent, naming, priority, isPreemptible, aim, isSessionOwn, blocks, "");
+        this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "");
     }
 
     static CampaignSettings election(String parent) {

@@ -33,9 +33,9 @@ public final class Candidate implements AutoCloseable {
 
     private final ListenerCalls listener;
     private final String path;
-    private final ContentPublisher publication;
+    private final ContentPublisher publisher;
     private final Campaign campaign;
-    private final CampaignClient port;
+    private final CampaignClient client;
     private final @Nullable ForeignZnodes foreign;
     private final boolean hasTokens;
     private final Problems.Slot problem;
@@ -47,7 +47,7 @@ public final class Candidate implements AutoCloseable {
     /** Completes when the first leadership ends, which may be long before the znode can be deleted. */
     private final CompletableFuture<Void> steppedDown = new CompletableFuture<>();
 
-    private final SessionListener follower = new SessionEvents();
+    private final SessionListener sessionEvents = new SessionEvents();
     private final CampaignEffect.Handler effects = new Effects();
 
     /** The callers that wait for the next leadership. Used on the session's thread. */
@@ -70,14 +70,14 @@ public final class Candidate implements AutoCloseable {
         boolean isSessionOwn = dedicated != null;
         path = options.path();
         listener = new ListenerCalls(this, session, options, isSessionOwn);
-        publication = new ContentPublisher(session, options.content());
+        publisher = new ContentPublisher(session, options.content());
         waiting = new LeadershipWaiters(session.userThreads());
         CampaignSettings settings = options.settings(session, isSessionOwn);
-        hasTokens = settings.aim() != CampaignGoal.BE_THERE;
+        hasTokens = settings.goal() != CampaignGoal.MEMBERSHIP;
         problem = session.problems().newSlot();
         foreign = options.isPathPrivate() ? null : new ForeignZnodes(session, path, settings.naming(), this::warn);
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
-        port = options.port(session, publication, this::handle, this::recheck);
+        client = options.client(session, publisher, this::handle, this::recheck);
     }
 
     /** Returns the current leadership, or empty if this candidate does not lead or its lease has expired. */
@@ -142,7 +142,7 @@ public final class Candidate implements AutoCloseable {
     /** Sets the content of the candidate's znode, and of any znode that replaces it. */
     public void publish(byte[] content) {
         byte[] own = Limits.content(content, Limits.bytes(path));
-        session.execute(() -> publication.change(own));
+        session.execute(() -> publisher.change(own));
     }
 
     /** Returns the path of the election. */
@@ -178,7 +178,7 @@ public final class Candidate implements AutoCloseable {
 
     /** Reports a problem to the listener. Runs on the session's thread. */
     void warn(String what) {
-        tell(CandidacyEvent.Warning.of(what));
+        deliver(CandidacyEvent.Warning.of(what));
     }
 
     /** Steps down so that {@code candidate} leads next. */
@@ -216,8 +216,8 @@ public final class Candidate implements AutoCloseable {
     }
 
     void start() {
-        session.follow(publication);
-        session.follow(follower);
+        session.follow(publisher);
+        session.follow(sessionEvents);
     }
 
     /** Submits an event from any thread. Returns false if the session is closed. */
@@ -250,7 +250,7 @@ public final class Candidate implements AutoCloseable {
     private void recheck() {
         String awaited = campaign.awaitedPath();
         if (awaited != null) {
-            port.reportIfDeleted(awaited);
+            client.reportIfDeleted(awaited);
         }
     }
 
@@ -269,15 +269,15 @@ public final class Candidate implements AutoCloseable {
         if (effect.isLast() && dedicated != null) {
             dedicated.closeClient(() -> handle(new CampaignEvent.Withdrawn(effect.generation(), Code.OK)));
         } else if (session.keeper().hasClient()) {
-            port.withdraw(effect);
+            client.withdraw(effect);
         }
     }
 
     private void end() {
         hasEnded = true;
-        port.close();
-        session.keeper().leave(follower);
-        session.keeper().leave(publication);
+        client.close();
+        session.keeper().leave(sessionEvents);
+        session.keeper().leave(publisher);
         waiting.fail(CLOSED);
         if (dedicated != null) {
             // A candidate that had no znode has not closed the client yet.
@@ -294,12 +294,12 @@ public final class Candidate implements AutoCloseable {
         session.userThreads().execute(() -> closed.complete(null));
     }
 
-    private void tell(CandidacyEvent event) {
+    private void deliver(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Leading leading) {
             Lease granted = (Lease) leading.leadership();
             held = granted;
             waiting.grant(granted);
-            listener.tell(event);
+            listener.deliver(event);
             if (foreign != null) {
                 foreign.startWatching(); // after the notifications, which are the critical path of a failover
             }
@@ -307,33 +307,33 @@ public final class Candidate implements AutoCloseable {
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             held = null;
             steppedDown.complete(null);
-            listener.tellEnd((Lease) down.leadership(), event);
+            listener.deliverEnd((Lease) down.leadership(), event);
             if (foreign != null) {
                 foreign.stopWatching();
             }
             return;
         } else if (event instanceof CandidacyEvent.Entered entered) {
-            publication.enteredAt(entered.path());
+            publisher.enteredAt(entered.path());
         } else if (event instanceof CandidacyEvent.Waiting) {
             queued.complete(null);
         }
-        listener.tell(event);
+        listener.deliver(event);
     }
 
     private final class Effects implements CampaignEffect.Handler {
         @Override
         public void on(CampaignEffect.CreateParent effect) {
-            port.createParent(effect);
+            client.createParent(effect);
         }
 
         @Override
         public void on(CampaignEffect.CreateNode effect) {
-            port.createNode(effect);
+            client.createNode(effect);
         }
 
         @Override
         public void on(CampaignEffect.FindOwn effect) {
-            port.findOwn(effect);
+            client.findOwn(effect);
         }
 
         @Override
@@ -343,22 +343,22 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void on(CampaignEffect.ListCandidates effect) {
-            port.list(effect);
+            client.list(effect);
         }
 
         @Override
         public void on(CampaignEffect.ReadOwnNode effect) {
-            port.readOwnNode(effect);
+            client.readOwnNode(effect);
         }
 
         @Override
         public void on(CampaignEffect.ReadPredecessor effect) {
-            port.readPredecessor(effect);
+            client.readPredecessor(effect);
         }
 
         @Override
         public void on(CampaignEffect.Confirm effect) {
-            port.confirm(effect);
+            client.confirm(effect);
         }
 
         @Override
@@ -370,7 +370,7 @@ public final class Candidate implements AutoCloseable {
         public void on(CampaignEffect.Yield effect) {
             listener.afterwardsOnSession(() -> {
                 if (session.keeper().hasClient()) {
-                    port.handOver(effect);
+                    client.handOver(effect);
                 }
             });
         }
@@ -385,7 +385,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void on(CampaignEffect.Notify effect) {
-            tell(effect.event());
+            deliver(effect.event());
         }
 
         @Override
@@ -413,7 +413,7 @@ public final class Candidate implements AutoCloseable {
                 handle(new CampaignEvent.Connected(sessionId, millis));
             } else {
                 // The campaign stays without a session until a later connection finds the data restored.
-                tell(new CandidacyEvent.Connected(sessionId));
+                deliver(new CandidacyEvent.Connected(sessionId));
                 warn(refusal);
                 refused.complete(refusal);
             }
@@ -453,7 +453,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void openFailed(String what) {
-            tell(CandidacyEvent.Warning.of(what));
+            deliver(CandidacyEvent.Warning.of(what));
         }
 
         @Override
@@ -463,7 +463,7 @@ public final class Candidate implements AutoCloseable {
 
         @Override
         public void denied(String why) {
-            tell(CandidacyEvent.Warning.of(why + "; retrying"));
+            deliver(CandidacyEvent.Warning.of(why + "; retrying"));
             Candidate.this.denied(why);
         }
     }

@@ -27,7 +27,7 @@ public final class CandidateOptions {
     private boolean isPathPrivate;
     private int priority;
     private boolean isPreemptible;
-    private CampaignGoal aim = CampaignGoal.LEAD;
+    private CampaignGoal goal = CampaignGoal.LEAD;
     private Predicate<String> blocks = CampaignSettings.ALL;
     private byte[] content = new byte[0];
     private @Nullable List<ACL> acl;
@@ -92,8 +92,8 @@ public final class CandidateOptions {
         return this;
     }
 
-    public CandidateOptions aim(CampaignGoal value, Predicate<String> blockingNames) {
-        aim = value;
+    public CandidateOptions goal(CampaignGoal value, Predicate<String> blockingNames) {
+        goal = value;
         blocks = blockingNames;
         return this;
     }
@@ -170,15 +170,16 @@ public final class CandidateOptions {
         return content;
     }
 
-    /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
-    CampaignClient port(
-            Session session, ContentPublisher publication, Consumer<CampaignEvent> events, Runnable recheck) {
+    /** Creates the client that sends a campaign's requests and passes the replies to {@code events}. */
+    CampaignClient client(
+            Session session, ContentPublisher publisher, Consumer<CampaignEvent> events, Runnable recheck) {
         List<ACL> own = acl;
-        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events, recheck);
+        return new CampaignClient(session, path, publisher, own == null ? session.acl() : own, events, recheck);
     }
 
     CampaignSettings settings(Session session, boolean isSessionOwn) {
-        return new CampaignSettings(path, naming, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
+        return new CampaignSettings(
+                path, naming, priority, isPreemptible, goal, isSessionOwn, blocks, session.chroot());
     }
 
     public boolean hasListener() {
@@ -207,13 +208,18 @@ public final class CandidateOptions {
 
         BooleanSupplier check = health;
         if (check != null) {
-            Duration usual =
+            Duration defaultTimeout =
                     Collections.max(List.of(healthInterval, Duration.ofMillis(session.requestedTimeoutMillis())));
-            new HealthWatch(session, candidate, check, healthInterval, healthTimeout == null ? usual : healthTimeout)
+            new HealthWatch(
+                            session,
+                            candidate,
+                            check,
+                            healthInterval,
+                            healthTimeout == null ? defaultTimeout : healthTimeout)
                     .start();
         }
         candidate.start();
-        FailoverWarmUp.begin(session);
+        FailoverWarmUp.schedule(session);
         return candidate;
     }
 }

@@ -28,15 +28,15 @@ final class FailoverWarmUp {
     private static final String PARENT = "/warm-up";
     private static final String PREDECESSOR = "c-0000000000";
 
-    private static final AtomicBoolean HAS_BEGUN = new AtomicBoolean();
+    private static final AtomicBoolean IS_SCHEDULED = new AtomicBoolean();
 
     private final Campaign campaign = new Campaign(CampaignSettings.election(PARENT), UUID::randomUUID, () -> 0);
     private String own = "";
-    private boolean isPredecessorThere = true;
+    private boolean hasPredecessor = true;
 
     /** Schedules the warm-up on a user thread, unless this JVM has already done so. */
-    static void begin(Session session) {
-        if (HAS_BEGUN.compareAndSet(false, true)) {
+    static void schedule(Session session) {
+        if (IS_SCHEDULED.compareAndSet(false, true)) {
             session.later(DELAY_NANOS, () -> session.userThreads().execute(() -> {
                 try {
                     loadClient();
@@ -60,26 +60,26 @@ final class FailoverWarmUp {
 
     /** Runs the election. Returns whether the candidate became the leader. */
     boolean play() {
-        Queue<CampaignEffect> asked =
+        Queue<CampaignEffect> pending =
                 new ArrayDeque<>(campaign.step(0, new CampaignEvent.Connected(1, TIMEOUT_MILLIS)));
         for (int i = 0; i < MAX_STEPS && campaign.lease() == null; i++) {
-            CampaignEffect effect = asked.poll();
+            CampaignEffect effect = pending.poll();
             if (effect == null) {
-                isPredecessorThere = false;
-                asked.addAll(campaign.step(0, new CampaignEvent.NodeChanged(PARENT + "/" + PREDECESSOR)));
+                hasPredecessor = false;
+                pending.addAll(campaign.step(0, new CampaignEvent.NodeChanged(PARENT + "/" + PREDECESSOR)));
             } else {
-                CampaignEvent answer = answer(effect);
-                if (answer != null) {
-                    asked.addAll(campaign.step(0, answer));
+                CampaignEvent reply = reply(effect);
+                if (reply != null) {
+                    pending.addAll(campaign.step(0, reply));
                 }
             }
         }
         Lease granted = campaign.lease();
-        return granted != null && isTold(granted);
+        return granted != null && notifiesWaiter(granted);
     }
 
     /** Exercises the notification of waiting callers. */
-    private static boolean isTold(Lease granted) {
+    private static boolean notifiesWaiter(Lease granted) {
         CompletableFuture<Leadership> next = new CompletableFuture<>();
         LeadershipWaiters waiting = new LeadershipWaiters(Runnable::run);
         waiting.add(next);
@@ -87,29 +87,29 @@ final class FailoverWarmUp {
         return next.isDone();
     }
 
-    private @Nullable CampaignEvent answer(CampaignEffect effect) {
-        if (effect instanceof CampaignEffect.CreateParent question) {
-            return new CampaignEvent.ParentCreated(question.generation(), Code.OK);
-        } else if (effect instanceof CampaignEffect.CreateNode question) {
-            own = question.pathPrefix() + "0000000001";
-            return new CampaignEvent.NodeCreated(question.generation(), Code.OK, own);
-        } else if (effect instanceof CampaignEffect.ListCandidates question) {
-            return new CampaignEvent.Listed(question.generation(), Code.OK, names());
-        } else if (effect instanceof CampaignEffect.ReadPredecessor question) {
-            return new CampaignEvent.PredecessorRead(question.generation(), Code.OK);
-        } else if (effect instanceof CampaignEffect.ReadOwnNode question) {
-            return new CampaignEvent.OwnNodeRead(question.generation(), Code.OK, 1, 1);
-        } else if (effect instanceof CampaignEffect.Confirm question) {
-            return new CampaignEvent.Confirmed(question.generation(), Code.OK);
+    private @Nullable CampaignEvent reply(CampaignEffect effect) {
+        if (effect instanceof CampaignEffect.CreateParent request) {
+            return new CampaignEvent.ParentCreated(request.generation(), Code.OK);
+        } else if (effect instanceof CampaignEffect.CreateNode request) {
+            own = request.pathPrefix() + "0000000001";
+            return new CampaignEvent.NodeCreated(request.generation(), Code.OK, own);
+        } else if (effect instanceof CampaignEffect.ListCandidates request) {
+            return new CampaignEvent.Listed(request.generation(), Code.OK, names());
+        } else if (effect instanceof CampaignEffect.ReadPredecessor request) {
+            return new CampaignEvent.PredecessorRead(request.generation(), Code.OK);
+        } else if (effect instanceof CampaignEffect.ReadOwnNode request) {
+            return new CampaignEvent.OwnNodeRead(request.generation(), Code.OK, 1, 1);
+        } else if (effect instanceof CampaignEffect.Confirm request) {
+            return new CampaignEvent.Confirmed(request.generation(), Code.OK);
         }
         return null;
     }
 
     private List<String> names() {
         if (own.isEmpty()) {
-            return isPredecessorThere ? List.of(PREDECESSOR) : List.of();
+            return hasPredecessor ? List.of(PREDECESSOR) : List.of();
         }
         String name = own.substring(PARENT.length() + 1);
-        return isPredecessorThere ? List.of(PREDECESSOR, name) : List.of(name);
+        return hasPredecessor ? List.of(PREDECESSOR, name) : List.of(name);
     }
 }

@@ -27,7 +27,7 @@ public final class LeaderTracker implements AutoCloseable {
     private final String path;
     private final Consumer<Optional<Member>> listener;
     private final SerialExecutor listening;
-    private final SessionListener follower = new SessionEvents();
+    private final SessionListener sessionEvents = new SessionEvents();
 
     private final WatchScope watches;
     private final Problems.Slot problem;
@@ -37,8 +37,8 @@ public final class LeaderTracker implements AutoCloseable {
     private boolean isSyncNeeded;
     private String watched = "";
     private long highestToken;
-    private @Nullable Member told;
-    private boolean isAnythingTold;
+    private @Nullable Member reported;
+    private boolean hasReported;
 
     private LeaderTracker(Session session, String path, Consumer<Optional<Member>> listener) {
         this.session = session;
@@ -51,7 +51,7 @@ public final class LeaderTracker implements AutoCloseable {
 
     public static LeaderTracker start(Session session, String path, Consumer<Optional<Member>> listener) {
         LeaderTracker tracker = new LeaderTracker(session, path, listener);
-        session.follow(tracker.follower);
+        session.follow(tracker.sessionEvents);
         return tracker;
     }
 
@@ -63,13 +63,13 @@ public final class LeaderTracker implements AutoCloseable {
         session.execute(() -> {
             generation++;
             problem.clear();
-            session.keeper().leave(follower);
+            session.keeper().leave(sessionEvents);
         });
     }
 
     /** No candidate can get ahead of the first, so one read is enough while there is one. */
     private void recheck() {
-        if (told != null && told.path().equals(watched) && !isSyncNeeded) {
+        if (reported != null && reported.path().equals(watched) && !isSyncNeeded) {
             readFirst(session.keeper().client(), watched);
         } else {
             list(false);
@@ -82,7 +82,7 @@ public final class LeaderTracker implements AutoCloseable {
         }
         // A watch can fire between a reconnect and the reply to its sync.
         isSyncNeeded |= isAfterSync;
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         ZooKeeper client = session.keeper().client();
         AtomicInteger synced = new AtomicInteger(Code.OK.intValue());
         if (isSyncNeeded) {
@@ -92,7 +92,7 @@ public final class LeaderTracker implements AutoCloseable {
         }
         session.services().childLists().listCandidates(client, path, (code, names) -> session.keeper()
                 .runFor(client, () -> {
-                    if (asked == generation) {
+                    if (requestGeneration == generation) {
                         isSyncNeeded = synced.get() != Code.OK.intValue();
                         listed(client, isSyncNeeded ? ResultCodes.codeOf(synced.get()) : code, names);
                     }
@@ -126,19 +126,19 @@ public final class LeaderTracker implements AutoCloseable {
         if (!ResultCodes.isLoss(code)) {
             problem.failed(code, what + ": " + ResultCodes.text(code));
         }
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
-            if (asked == generation && session.keeper().hasClient()) {
+            if (requestGeneration == generation && session.keeper().hasClient()) {
                 list(false);
             }
         });
     }
 
     private void readFirst(ZooKeeper client, String first) {
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         watchOnly(first).getData(client, first, (code, content, stat) -> session.keeper()
                 .runFor(client, () -> {
-                    if (asked == generation) {
+                    if (requestGeneration == generation) {
                         firstRead(code, first, content, stat);
                     }
                 }));
@@ -148,7 +148,7 @@ public final class LeaderTracker implements AutoCloseable {
         if (code == Code.OK && stat != null) {
             if (stat.getCzxid() >= highestToken) {
                 highestToken = stat.getCzxid();
-                tell(Optional.of(Contenders.memberOf(first, content, stat)));
+                report(Optional.of(Contenders.memberOf(first, content, stat)));
             }
         } else if (code == Code.NONODE) {
             list(false);
@@ -159,14 +159,14 @@ public final class LeaderTracker implements AutoCloseable {
 
     /** Waits for the first candidate to join. */
     private void watchEmpty(ZooKeeper client) {
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         session.services().childLists().list(client, path, watchOnly(path), (code, names) -> session.keeper()
                 .runFor(client, () -> {
-                    if (asked != generation) {
+                    if (requestGeneration != generation) {
                         return;
                     }
                     if (code == Code.OK && Contenders.of(names).first() == null) {
-                        tell(Optional.empty());
+                        report(Optional.empty());
                     } else {
                         listed(client, code, names);
                     }
@@ -174,13 +174,13 @@ public final class LeaderTracker implements AutoCloseable {
     }
 
     private void watchMissing(ZooKeeper client) {
-        int asked = ++generation;
+        int requestGeneration = ++generation;
         watchOnly(path).exists(client, path, code -> session.keeper().runFor(client, () -> {
-            if (asked != generation) {
+            if (requestGeneration != generation) {
                 return;
             }
             if (code == Code.NONODE) {
-                lookForRoot(client, asked);
+                lookForRoot(client, requestGeneration);
             } else if (code == Code.OK) {
                 list(false);
             } else {
@@ -189,18 +189,18 @@ public final class LeaderTracker implements AutoCloseable {
         }));
     }
 
-    private void lookForRoot(ZooKeeper client, int asked) {
+    private void lookForRoot(ZooKeeper client, int requestGeneration) {
         session.keeper().lookForRoot(client, root -> {
-            if (asked != generation || isClosed) {
+            if (requestGeneration != generation || isClosed) {
                 return;
             }
             if (root == Code.OK) {
-                tell(Optional.empty());
+                report(Optional.empty());
             } else if (root == Code.NONODE) {
                 problem.failed(root, "looking for " + path + ": " + ResultCodes.rootMissing(session.chroot()));
                 session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
-                    if (asked == generation && !isClosed) {
-                        lookForRoot(client, asked);
+                    if (requestGeneration == generation && !isClosed) {
+                        lookForRoot(client, requestGeneration);
                     }
                 });
             } else {
@@ -209,12 +209,12 @@ public final class LeaderTracker implements AutoCloseable {
         });
     }
 
-    private void tell(Optional<Member> leader) {
+    private void report(Optional<Member> leader) {
         problem.clear();
         Member next = leader.orElse(null);
-        if (!isClosed && !(isAnythingTold && Objects.equals(next, told))) {
-            isAnythingTold = true;
-            told = next;
+        if (!isClosed && !(hasReported && Objects.equals(next, reported))) {
+            hasReported = true;
+            reported = next;
             listening.execute(() -> {
                 if (!isClosed) {
                     listener.accept(leader);

@@ -41,7 +41,7 @@ final class ListenerCalls {
         this.problem = session.problems().newSlot();
         // A session of the candidacy's own leaves warnings to the listener, which is blocked during an overrun.
         this.warnings =
-                isSessionOwn ? new WarningLimiter(WarningLimiter.LOGGED, session.userThreads())::tell : session::warn;
+                isSessionOwn ? new WarningLimiter(WarningLimiter.LOGGED, session.userThreads())::report : session::warn;
         // Without user code nothing runs there that could block the session's thread.
         this.executor = new SerialExecutor(
                 listener == null && work == null
@@ -74,7 +74,7 @@ final class ListenerCalls {
         }
     }
 
-    void tell(CandidacyEvent event) {
+    void deliver(CandidacyEvent event) {
         if (listener == null && event instanceof CandidacyEvent.Warning warning) {
             session.warn(warning.message());
         } else if (listener != null || (task != null && event instanceof CandidacyEvent.Leading)) {
@@ -83,7 +83,7 @@ final class ListenerCalls {
     }
 
     /** Stops the work of a leadership, and calls the overrun callback if that takes until another candidate could lead. */
-    void tellEnd(Lease lease, CandidacyEvent event) {
+    void deliverEnd(Lease lease, CandidacyEvent event) {
         LeadingTask work = task;
         if (listener == null && work == null) {
             return;
@@ -134,16 +134,16 @@ final class ListenerCalls {
                     + event.getClass().getSimpleName();
             if (event instanceof CandidacyEvent.Leading leading
                     && leading.leadership().isCurrent()) {
-                tellTrouble(what + "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s");
+                deliverWarning(what + "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s");
                 candidate.resign(REST_AFTER_FAILURE);
             } else if (!(event instanceof CandidacyEvent.Warning)) {
-                tellTrouble(what);
+                deliverWarning(what);
             }
             UserThreads.reportUncaught(e);
         }
     }
 
-    private void tellTrouble(String what) {
-        session.execute(() -> tell(CandidacyEvent.Warning.of(what)));
+    private void deliverWarning(String what) {
+        session.execute(() -> deliver(CandidacyEvent.Warning.of(what)));
     }
 }

@@ -24,8 +24,8 @@ final class Outbox {
     }
 
     /** Adds a request tagged with a new generation number. */
-    void request(IntFunction<CampaignEffect> question) {
-        effects.add(question.apply(++generation));
+    void request(IntFunction<CampaignEffect> factory) {
+        effects.add(factory.apply(++generation));
     }
 
     /** Whether this is the generation number of the latest request. */

@@ -99,19 +99,19 @@ final class OwnZnode {
 
     /** Creates the missing parent of the current parent first. Returns false if that is the chroot, which the client cannot create. */
     boolean createAboveParent() {
-        boolean isThereOneAbove = parents.up();
-        if (isThereOneAbove) {
+        boolean hasAncestor = parents.up();
+        if (hasAncestor) {
             createParent();
         }
-        return isThereOneAbove;
+        return hasAncestor;
     }
 
     /**
      * Falls back to persistent parents on a server older than 3.5. If that server closes the connection, creation restarts after the
      * reconnect.
      */
-    void containersNotOffered() {
-        parents.offerNoContainers();
+    void containersUnsupported() {
+        parents.disableContainers();
         createParent();
     }
 

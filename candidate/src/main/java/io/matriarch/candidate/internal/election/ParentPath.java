@@ -45,7 +45,7 @@ final class ParentPath {
         return usesContainers;
     }
 
-    void offerNoContainers() {
+    void disableContainers() {
         usesContainers = false;
     }
 }

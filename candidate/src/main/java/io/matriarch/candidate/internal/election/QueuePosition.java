@@ -44,14 +44,14 @@ final class QueuePosition {
     /** Acts on a new list: waits for a predecessor, yields to a higher priority, or starts to lead. */
     void take(Contenders contenders, String name, long now, long sessionId, int timeoutMillis) {
         String predecessor = contenders.before(name, settings.blocks());
-        String preferred = settings.aim() == CampaignGoal.LEAD ? contenders.preferredTo(settings.priority()) : null;
+        String preferred = settings.goal() == CampaignGoal.LEAD ? contenders.preferredTo(settings.priority()) : null;
         if (predecessor != null) {
             tenure.end("another candidate is ahead of this one");
             String path = pathOf(predecessor);
             watchedPath = path;
             outbox.request(generation -> new CampaignEffect.ReadPredecessor(generation, path));
             tenure.becomeIneligible();
-            if (settings.aim() == CampaignGoal.LEAD && predecessor.equals(contenders.first())) {
+            if (settings.goal() == CampaignGoal.LEAD && predecessor.equals(contenders.first())) {
                 tenure.prepare(now, pathOf(name), timeoutMillis);
             }
         } else if (preferred != null && (tenure.lease() == null || settings.isPreemptible())) {
@@ -65,7 +65,7 @@ final class QueuePosition {
                 tenure.becomeEligible(now, sessionId, timeoutMillis);
             }
             outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, path));
-            if (settings.aim() != CampaignGoal.BE_THERE) {
+            if (settings.goal() != CampaignGoal.MEMBERSHIP) {
                 tenure.confirm(now, path, timeoutMillis);
             }
         }

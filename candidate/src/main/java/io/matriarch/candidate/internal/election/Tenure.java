@@ -37,10 +37,10 @@ final class Tenure {
     /** The generation number of the last confirmation. It is separate from that of other requests, so a new list does not invalidate it. */
     private int generation;
 
-    private String askedPath = "";
+    private String sentPath = "";
     private long sentNanos;
-    private boolean isAsked;
-    private long askAtNanos = Deadline.NEVER;
+    private boolean isAwaitingReply;
+    private long confirmAtNanos = Deadline.NEVER;
 
     /** The znode that was last confirmed while there was no lease, and the expiry time of a lease based on that confirmation. */
     private String confirmedPath = "";
@@ -80,7 +80,7 @@ final class Tenure {
         isEligible = true;
         if (lease == null && isReady(now, timeoutMillis)) {
             grant(confirmedUntilNanos, sessionId, timeoutMillis);
-            askAtNanos = now;
+            confirmAtNanos = now;
         }
     }
 
@@ -118,14 +118,14 @@ final class Tenure {
 
     /** Requests a confirmation, unless a recent one is in flight. */
     void confirm(long now, String path, int timeoutMillis) {
-        boolean isInFlight = isAsked && askedPath.equals(path);
+        boolean isInFlight = isAwaitingReply && sentPath.equals(path);
         if (isInFlight && (lease != null || now - sentNanos < Lease.renewalNanos(timeoutMillis))) {
             return;
         }
-        isAsked = true;
-        askedPath = path;
+        isAwaitingReply = true;
+        sentPath = path;
         sentNanos = now;
-        askAtNanos = nextMultiple(now, (lease == null ? 2 : 1) * Lease.renewalNanos(timeoutMillis));
+        confirmAtNanos = nextMultiple(now, (lease == null ? 2 : 1) * Lease.renewalNanos(timeoutMillis));
         outbox.add(new CampaignEffect.Confirm(++generation, path));
     }
 
@@ -136,19 +136,19 @@ final class Tenure {
 
     /** Whether the lease or the prepared confirmation is due for renewal. */
     boolean isConfirmationDue(long now) {
-        return (lease != null || isPreparing) && !isAsked && Deadline.isDue(askAtNanos, now);
+        return (lease != null || isPreparing) && !isAwaitingReply && Deadline.isDue(confirmAtNanos, now);
     }
 
     /** Returns whether {@code answered} is the confirmation in flight, and if so marks it as answered. */
     boolean isAnswered(int answered) {
-        boolean isExpected = isAsked && answered == generation;
-        isAsked = isAsked && !isExpected;
+        boolean isExpected = isAwaitingReply && answered == generation;
+        isAwaitingReply = isAwaitingReply && !isExpected;
         return isExpected;
     }
 
     /** Discards the confirmation in flight and the prepared one. A lease is granted only on a confirmation over the current connection. */
     void disconnected() {
-        isAsked = false;
+        isAwaitingReply = false;
         confirmedPath = "";
     }
 
@@ -162,7 +162,7 @@ final class Tenure {
         if (current != null) {
             return current.extendTo(untilNanos);
         }
-        confirmedPath = askedPath;
+        confirmedPath = sentPath;
         confirmedUntilNanos = untilNanos;
         if (!isEligible || !confirmedPath.equals(readPath)) {
             return true;
@@ -171,7 +171,7 @@ final class Tenure {
             return false;
         }
         grant(untilNanos, sessionId, timeoutMillis);
-        askAtNanos = nextMultiple(sentNanos, Lease.renewalNanos(timeoutMillis));
+        confirmAtNanos = nextMultiple(sentNanos, Lease.renewalNanos(timeoutMillis));
         return true;
     }
 
@@ -199,7 +199,7 @@ final class Tenure {
         if (current != null) {
             lease = null;
             current.end();
-            askAtNanos = Deadline.NEVER;
+            confirmAtNanos = Deadline.NEVER;
             // A candidate that has stepped down needs a new confirmation to lead again.
             confirmedPath = "";
             outbox.notifyListener(new CandidacyEvent.SteppedDown(current, reason));
@@ -210,8 +210,10 @@ final class Tenure {
     long deadlineNanos(boolean isConnected) {
         Lease current = lease;
         if (current == null) {
-            return isPreparing && isConnected && !isAsked ? askAtNanos : Deadline.NEVER;
+            return isPreparing && isConnected && !isAwaitingReply ? confirmAtNanos : Deadline.NEVER;
         }
-        return isConnected && !isAsked ? Deadline.earlier(current.untilNanos(), askAtNanos) : current.untilNanos();
+        return isConnected && !isAwaitingReply
+                ? Deadline.earlier(current.untilNanos(), confirmAtNanos)
+                : current.untilNanos();
     }
 }

@@ -168,12 +168,12 @@ public final class BarrierParty implements AutoCloseable {
                 party,
                 "creating",
                 then,
-                (client, answer) -> client.create(
+                (client, reply) -> client.create(
                         path + "/" + MARK,
                         new byte[0],
                         session.acl(),
                         CreateMode.EPHEMERAL,
-                        (code, p, context, name) -> answer.accept(ResultCodes.codeOf(code)),
+                        (code, p, context, name) -> reply.accept(ResultCodes.codeOf(code)),
                         null));
     }
 
@@ -182,8 +182,8 @@ public final class BarrierParty implements AutoCloseable {
                 party,
                 "deleting",
                 () -> {},
-                (client, answer) -> client.delete(
-                        path + "/" + MARK, -1, (code, p, context) -> answer.accept(ResultCodes.codeOf(code)), null));
+                (client, reply) -> client.delete(
+                        path + "/" + MARK, -1, (code, p, context) -> reply.accept(ResultCodes.codeOf(code)), null));
     }
 
     /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. Runs {@code then} on success. */
@@ -191,9 +191,9 @@ public final class BarrierParty implements AutoCloseable {
         if (party.reached.isDone()) {
             return;
         }
-        Runnable again = () -> session.later(RETRY_NANOS, () -> change(party, what, then, request));
+        Runnable retry = () -> session.later(RETRY_NANOS, () -> change(party, what, then, request));
         if (!session.keeper().hasClient()) {
-            again.run();
+            retry.run();
             return;
         }
         request.accept(session.keeper().client(), code -> {
@@ -202,7 +202,7 @@ public final class BarrierParty implements AutoCloseable {
             } else if (code == Code.OK || code == Code.NODEEXISTS) {
                 then.run();
             } else if (code != Code.NONODE) {
-                again.run();
+                retry.run();
             }
         });
     }

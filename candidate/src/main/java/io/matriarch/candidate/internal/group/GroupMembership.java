@@ -30,7 +30,7 @@ public final class GroupMembership {
         return new CandidateOptions(path)
                 .naming(ZnodeNaming.MEMBER)
                 .privatePath()
-                .aim(CampaignGoal.BE_THERE, name -> false)
+                .goal(CampaignGoal.MEMBERSHIP, name -> false)
                 .content(content)
                 .start(session);
     }
@@ -38,15 +38,15 @@ public final class GroupMembership {
     /** Reports the members in the order in which they joined, initially and after each change. */
     public MemberCache watch(Consumer<List<Member>> listener) {
         Objects.requireNonNull(listener, "listener");
-        AtomicReference<@Nullable MemberCache> made = new AtomicReference<>();
+        AtomicReference<@Nullable MemberCache> created = new AtomicReference<>();
         LatestValue<List<Member>> latest = new LatestValue<>(session.userThreads(), members -> {
-            MemberCache mine = made.get();
-            if (mine != null && !mine.isClosed()) {
+            MemberCache current = created.get();
+            if (current != null && !current.isClosed()) {
                 listener.accept(members);
             }
         });
         MemberCache watch = new MemberCache(session, path, (members, others) -> latest.offer(members));
-        made.set(watch);
+        created.set(watch);
         watch.start();
         return watch;
     }

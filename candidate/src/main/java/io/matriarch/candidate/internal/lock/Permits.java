@@ -24,7 +24,7 @@ public final class Permits {
     private final Session session;
     private final String path;
     private final int permits;
-    private final QueuedLock line;
+    private final QueuedLock queue;
     private final String root;
     private final Znodes znodes;
 
@@ -33,14 +33,14 @@ public final class Permits {
         MATRIARCH("/line", ZnodeNaming.WRITE, "/permits", ZnodeNaming.WRITE),
         CURATOR("/locks", ZnodeNaming.CURATOR_MUTEX, "/leases", ZnodeNaming.CURATOR_LEASE);
 
-        private final String line;
-        private final ZnodeNaming lineNaming;
+        private final String queue;
+        private final ZnodeNaming queueNaming;
         private final String permits;
         private final ZnodeNaming naming;
 
-        Znodes(String line, ZnodeNaming lineNaming, String permits, ZnodeNaming naming) {
-            this.line = line;
-            this.lineNaming = lineNaming;
+        Znodes(String queue, ZnodeNaming queueNaming, String permits, ZnodeNaming naming) {
+            this.queue = queue;
+            this.queueNaming = queueNaming;
             this.permits = permits;
             this.naming = naming;
         }
@@ -59,7 +59,7 @@ public final class Permits {
         this.znodes = layout == LockLayout.CURATOR ? Znodes.CURATOR : Znodes.MATRIARCH;
         this.path = path + znodes.permits;
         this.permits = permits;
-        this.line = new QueuedLock(session, path + znodes.line, znodes.lineNaming, false);
+        this.queue = new QueuedLock(session, path + znodes.queue, znodes.queueNaming, false);
     }
 
     /** Waits for a permit, and returns empty after the timeout. */
@@ -67,7 +67,7 @@ public final class Permits {
         TimeLimit limit = new TimeLimit(session, timeout);
         warnOfOtherLayout();
         while (true) {
-            Optional<LockGrant> first = line.tryAcquire(limit);
+            Optional<LockGrant> first = queue.tryAcquire(limit);
             if (first.isEmpty()) {
                 return Optional.empty();
             }
@@ -115,7 +115,7 @@ public final class Permits {
                 new CandidateOptions(path)
                         .naming(znodes.naming)
                         .privatePath()
-                        .aim(CampaignGoal.LEAD_ONCE, name -> false),
+                        .goal(CampaignGoal.LEAD_ONCE, name -> false),
                 session,
                 limit,
                 () -> {});

@@ -50,7 +50,7 @@ public final class QueuedLock {
             try (LockWaiters.Ticket ticket = isShared ? waiters.joinShared(path) : waiters.join(path)) {
                 if (ticket.awaitTurn(limit)) {
                     held = enter(
-                            new CandidateOptions(path).naming(naming).aim(CampaignGoal.LEAD_ONCE, blocks()),
+                            new CandidateOptions(path).naming(naming).goal(CampaignGoal.LEAD_ONCE, blocks()),
                             session,
                             limit,
                             ticket::queued);

@@ -59,7 +59,7 @@ public final class ManagedSession implements DedicatedSession {
         servers = client.servers();
         keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers), timeoutMillis);
         problems = new Problems(warnings);
-        DataLossGuard dataLoss = new DataLossGuard(keeper, mayRejoin, problems.newSessionSlot(), warnings::trouble);
+        DataLossGuard dataLoss = new DataLossGuard(keeper, mayRejoin, problems.newSessionSlot(), warnings::warn);
         services = new SessionServices(
                 keeper, thread, new ChildLists(client::newTemporaryClient, userThreads), dataLoss, recheckInterval);
         keeper.prepareWith(dataLoss);

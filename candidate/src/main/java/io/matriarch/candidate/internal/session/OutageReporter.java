@@ -13,11 +13,11 @@ final class OutageReporter {
     private final SessionThread thread;
     private final Executor blockingExecutor;
     private final Supplier<String> cause;
-    private final Consumer<String> told;
+    private final Consumer<String> listener;
 
     private final long firstNanos;
 
-    private boolean isGoingOn;
+    private boolean isActive;
 
     /** Identifies the current outage. Timers and probes of an earlier one are ignored. */
     private int number;
@@ -26,51 +26,51 @@ final class OutageReporter {
      * Creates a reporter for which no outage is in progress.
      *
      * @param blockingExecutor runs {@code cause}, which may block for some seconds
-     * @param told receives the message on {@code thread}
+     * @param listener receives the message on {@code thread}
      * @param timeoutMillis the session timeout; a short one advances the first report
      */
     OutageReporter(
             SessionThread thread,
             Executor blockingExecutor,
             Supplier<String> cause,
-            Consumer<String> told,
+            Consumer<String> listener,
             int timeoutMillis) {
         this.firstNanos = Math.min(FIRST_NANOS, TimeUnit.MILLISECONDS.toNanos(Math.max(timeoutMillis / 2, 1000)));
         this.thread = thread;
         this.blockingExecutor = blockingExecutor;
         this.cause = cause;
-        this.told = told;
+        this.listener = listener;
     }
 
-    void begin() {
-        if (!isGoingOn) {
-            isGoingOn = true;
+    void start() {
+        if (!isActive) {
+            isActive = true;
             number++;
-            tellAfter(firstNanos);
+            reportAfter(firstNanos);
         }
     }
 
     void end() {
-        isGoingOn = false;
+        isActive = false;
         number++;
     }
 
-    private void tellAfter(long nanos) {
-        int mine = number;
+    private void reportAfter(long nanos) {
+        int outage = number;
         thread.later(nanos, () -> {
-            if (mine == number) {
+            if (outage == number) {
                 blockingExecutor.execute(() -> {
                     String found = cause.get();
-                    thread.run(() -> tell(mine, found, nanos));
+                    thread.run(() -> report(outage, found, nanos));
                 });
             }
         });
     }
 
-    private void tell(int mine, String found, long nanos) {
-        if (mine == number) {
-            told.accept("no server can be reached: " + found + "; retrying");
-            tellAfter(Math.min(2 * nanos, LONGEST_NANOS));
+    private void report(int outage, String found, long nanos) {
+        if (outage == number) {
+            listener.accept("no server can be reached: " + found + "; retrying");
+            reportAfter(Math.min(2 * nanos, LONGEST_NANOS));
         }
     }
 }

@@ -67,6 +67,6 @@ public interface Session {
 
     /** Reports a warning to the application. */
     default void warn(String what) {
-        warnings().trouble(what);
+        warnings().warn(what);
     }
 }

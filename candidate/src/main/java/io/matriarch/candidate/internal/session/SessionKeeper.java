@@ -77,7 +77,7 @@ public final class SessionKeeper {
         this.clients = clients;
         this.thread = thread;
         this.blockingExecutor = blockingExecutor;
-        this.outage = new OutageReporter(thread, blockingExecutor, cause, this::tellTrouble, requestedMillis);
+        this.outage = new OutageReporter(thread, blockingExecutor, cause, this::reportOpenFailure, requestedMillis);
     }
 
     /** Adds a preparation, which runs after those that were added earlier. Call before {@link #open}. */
@@ -106,7 +106,7 @@ public final class SessionKeeper {
         if (isClosed) {
             return;
         }
-        outage.begin();
+        outage.start();
         ClientSession opened = new ClientSession();
         session = opened;
         // The factory and the host provider are user code, which may block or throw an Error.
@@ -123,21 +123,21 @@ public final class SessionKeeper {
     private void openFailed(ClientSession failed, Throwable e) {
         if (session == failed) {
             session = null;
-            tellTrouble("cannot create a client: " + e + "; retrying");
+            reportOpenFailure("cannot create a client: " + e + "; retrying");
             thread.later(RETRY_NANOS, this::open);
         }
     }
 
-    private void tellTrouble(String what) {
+    private void reportOpenFailure(String what) {
         isReachable &= isConnected;
-        tell(listener -> listener.openFailed(what));
+        notifyListeners(listener -> listener.openFailed(what));
     }
 
     void warn(String what) {
-        tell(listener -> listener.warning(what));
+        notifyListeners(listener -> listener.warning(what));
     }
 
-    private void tell(Consumer<SessionListener> event) {
+    private void notifyListeners(Consumer<SessionListener> event) {
         for (SessionListener listener : List.copyOf(listeners)) {
             try {
                 event.accept(listener);
@@ -163,7 +163,7 @@ public final class SessionKeeper {
         CompletableFuture<Void> unused = CompletableFuture.allOf(ready)
                 .thenRun(() -> thread.run(() -> close(() -> {
                     isOver = true;
-                    tell(SessionListener::closed);
+                    notifyListeners(SessionListener::closed);
                     then.run();
                 })));
     }
@@ -171,7 +171,7 @@ public final class SessionKeeper {
     /** Reports an expiry to the listeners, closes the session and opens a new one. */
     public void renew() {
         isConnected = false;
-        tell(SessionListener::expired);
+        notifyListeners(SessionListener::expired);
         end(() -> {});
         open();
     }
@@ -238,9 +238,9 @@ public final class SessionKeeper {
     }
 
     /** Runs a reply or watch callback on the session's thread, unless its client has been replaced. */
-    public void runFor(ZooKeeper asked, Runnable task) {
+    public void runFor(ZooKeeper sender, Runnable task) {
         thread.run(() -> {
-            if (present() == asked) {
+            if (present() == sender) {
                 task.run();
             }
         });
@@ -284,12 +284,12 @@ public final class SessionKeeper {
                     // Compat: the event has no state if the client could not create its SASL mechanism.
                     Event.KeeperState state =
                             Objects.requireNonNullElse(event.getState(), Event.KeeperState.AuthFailed);
-                    thread.run(() -> happened(state));
+                    thread.run(() -> stateChanged(state));
                 }
             }
         }
 
-        private void happened(Event.KeeperState state) {
+        private void stateChanged(Event.KeeperState state) {
             if (session != this) {
                 return;
             }
@@ -361,7 +361,7 @@ public final class SessionKeeper {
                 preparations.get(index).prepare(connected, () -> prepareFrom(index + 1, number));
             } else {
                 isConnected = true;
-                tell(listener -> listener.connected(connected.getSessionId(), grantedMillis));
+                notifyListeners(listener -> listener.connected(connected.getSessionId(), grantedMillis));
             }
         }
 
@@ -377,11 +377,11 @@ public final class SessionKeeper {
             connection++;
             isConnected = false;
             isReachable = false;
-            outage.begin();
+            outage.start();
             if (grantedMillis > 0 && giveUp == null && !isClosed) {
                 giveUp = thread.after(TimeUnit.MILLISECONDS.toNanos(grantedMillis), SessionKeeper.this::renew);
             }
-            tell(SessionListener::disconnected);
+            notifyListeners(SessionListener::disconnected);
         }
 
         void cancelGiveUp() {
@@ -399,10 +399,10 @@ public final class SessionKeeper {
             isDown = true;
             connection++;
             String obstacle = ClientSettings.loginObstacle(client().getClientConfig());
-            tell(listener ->
+            notifyListeners(listener ->
                     listener.denied(obstacle == null ? "the servers rejected the client's credentials" : obstacle));
             isConnected = false;
-            tell(SessionListener::disconnected);
+            notifyListeners(SessionListener::disconnected);
             thread.later(RETRY_NANOS, () -> {
                 if (session == this) {
                     renew();

@@ -17,7 +17,7 @@ public final class WarningLimiter {
 
     private final SerialExecutor listening;
     private final Consumer<String> listener;
-    private final Map<String, Long> told = new HashMap<>();
+    private final Map<String, Long> reportedAtNanos = new HashMap<>();
 
     /** Creates a reporter that runs the listener on {@code threads}, one call at a time. */
     public WarningLimiter(Consumer<String> listener, Executor threads) {
@@ -25,14 +25,14 @@ public final class WarningLimiter {
         this.listening = new SerialExecutor(threads);
     }
 
-    public void tell(String what) {
-        if (isNews(what, System.nanoTime())) {
+    public void report(String what) {
+        if (isDue(what, System.nanoTime())) {
             listening.execute(() -> listener.accept(what));
         }
     }
 
-    private synchronized boolean isNews(String what, long now) {
-        told.values().removeIf(at -> now - at >= PAUSE_NANOS);
-        return told.putIfAbsent(what, now) == null;
+    private synchronized boolean isDue(String what, long now) {
+        reportedAtNanos.values().removeIf(at -> now - at >= PAUSE_NANOS);
+        return reportedAtNanos.putIfAbsent(what, now) == null;
     }
 }

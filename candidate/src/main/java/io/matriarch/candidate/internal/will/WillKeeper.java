@@ -91,8 +91,8 @@ public final class WillKeeper implements SessionListener {
         this.work = new SerialExecutor(session.userThreads());
     }
 
-    public boolean isLeft() {
-        return status.isLeft();
+    public boolean hasWill() {
+        return status.hasWill();
     }
 
     @Override
@@ -110,9 +110,9 @@ public final class WillKeeper implements SessionListener {
     }
 
     /** Does nothing if the session of {@code owner} ended while a witness was being called. */
-    private synchronized void confirm(ZooKeeper owner, boolean isLeft) {
+    private synchronized void confirm(ZooKeeper owner, boolean hasWill) {
         if (owner == client) {
-            status.set(isLeft);
+            status.set(hasWill);
         }
     }
 

@@ -20,7 +20,7 @@ final class WillStatus {
     private final SerialExecutor listening;
     private final long graceMillis;
 
-    private volatile boolean isLeft;
+    private volatile boolean hasWill;
 
     /** The changes for which the listener has not returned. Guarded by this, like the fields below. */
     private int pending;
@@ -37,15 +37,15 @@ final class WillStatus {
         this.graceMillis = graceMillis;
     }
 
-    boolean isLeft() {
-        return isLeft;
+    boolean hasWill() {
+        return hasWill;
     }
 
     synchronized void set(boolean now) {
-        if (isClosed || isLeft == now) {
+        if (isClosed || hasWill == now) {
             return;
         }
-        isLeft = now;
+        hasWill = now;
         pending++;
         if (pending == 1) {
             listening.execute(this::deliver);

@@ -25,7 +25,7 @@ final class WitnessLink implements Witness {
 
     private final Line line;
     private final Closeable end;
-    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
     /** Writes to the witness. */
@@ -43,32 +43,32 @@ final class WitnessLink implements Witness {
     /** Reads replies until the witness disconnects. */
     void listen(InputStream in) {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-            for (String answer = reader.readLine(); answer != null; answer = reader.readLine()) {
-                answers.add(answer);
+            for (String reply = reader.readLine(); reply != null; reply = reader.readLine()) {
+                replies.add(reply);
             }
         } catch (IOException e) {
             // Treated like the end of the stream.
         }
-        answers.add(END);
+        replies.add(END);
         gone.complete(null);
     }
 
     @Override
     public void take(LastWill will) throws IOException {
-        String answer = ask(will.line());
-        if (!answer.equals("will")) {
-            throw new IOException(answer.equals(END) ? "the witness has exited" : "the witness replied: " + answer);
+        String reply = request(will.line());
+        if (!reply.equals("will")) {
+            throw new IOException(reply.equals(END) ? "the witness has exited" : "the witness replied: " + reply);
         }
     }
 
-    private String ask(String text) throws IOException {
+    private String request(String text) throws IOException {
         line.send(text.getBytes(StandardCharsets.US_ASCII));
         try {
-            @Nullable String answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (answer == null) {
+            @Nullable String reply = replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (reply == null) {
                 throw new IOException("the witness did not reply within " + TIMEOUT_SECONDS + " s");
             }
-            return answer;
+            return reply;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -20,12 +20,12 @@ public final class WitnessSelector {
             ", so the kernel kills its own witness too. Run 'matriarch witness' as a sidecar,"
                     + " or use an init process that outlives this process by a second (see docs/last-will.md).";
 
-    private @Nullable Supplier<? extends Witness> chosen;
+    private @Nullable Supplier<? extends Witness> supplier;
     private boolean isOwnWanted;
-    private Consumer<Boolean> listener = isLeft -> {};
+    private Consumer<Boolean> listener = hasWill -> {};
 
     public void choose(Supplier<? extends Witness> witness) {
-        chosen = witness;
+        supplier = witness;
     }
 
     /** Allows starting a witness process if the host has no witness service. */
@@ -34,8 +34,8 @@ public final class WitnessSelector {
     }
 
     /** Sets the listener that is notified when the session gains or loses its last will. */
-    public void tell(Consumer<Boolean> told) {
-        listener = told;
+    public void onChange(Consumer<Boolean> changeListener) {
+        listener = changeListener;
     }
 
     /** Creates the keeper of the last wills for {@code session}. */
@@ -45,7 +45,7 @@ public final class WitnessSelector {
 
     /** Returns the sources that are currently available, in order of preference. */
     List<WillKeeper.Source> sources(Executor threads) {
-        Supplier<? extends Witness> given = chosen;
+        Supplier<? extends Witness> given = supplier;
         if (given != null) {
             return List.of(new WillKeeper.Source("application", given::get, null));
         }

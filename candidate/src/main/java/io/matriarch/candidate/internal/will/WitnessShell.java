@@ -33,7 +33,7 @@ final class WitnessShell {
      * Runs its arguments under setpriv, so that the kernel signals them when the parent thread exits. Runs them directly if setpriv cannot
      * do that.
      */
-    private static final String WOKEN =
+    private static final String WITH_PARENT_DEATH_SIGNAL =
             "setpriv --pdeathsig USR1 true 2>/dev/null && exec setpriv --pdeathsig USR1 \"$@\"; exec \"$@\"";
 
     private WitnessShell() {}
@@ -75,7 +75,7 @@ final class WitnessShell {
             command.add(SETSID.toString());
         }
         Path shell = BASH.stream().filter(Files::isExecutable).findFirst().orElse(SHELL);
-        command.addAll(List.of(SHELL.toString(), "-c", WOKEN, "matriarch-witness"));
+        command.addAll(List.of(SHELL.toString(), "-c", WITH_PARENT_DEATH_SIGNAL, "matriarch-witness"));
         command.addAll(List.of(shell.toString(), "-c", program(), "matriarch-witness"));
         return command;
     }

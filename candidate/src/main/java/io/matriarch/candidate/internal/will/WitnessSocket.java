@@ -21,7 +21,7 @@ final class WitnessSocket {
     static final String VARIABLE = "MATRIARCH_WITNESS";
 
     /** The listener on this socket receives the session password. It is safe because only root can create a directory in /run. */
-    private static final Path USUAL = Path.of("/run/matriarch/witness.sock");
+    private static final Path DEFAULT_SOCKET = Path.of("/run/matriarch/witness.sock");
 
     private static final Path SELF = Path.of("/proc/self/stat");
 
@@ -41,7 +41,7 @@ final class WitnessSocket {
         if (!configured.isEmpty()) {
             return configured;
         }
-        return Files.exists(USUAL) ? USUAL.toString() : null;
+        return Files.exists(DEFAULT_SOCKET) ? DEFAULT_SOCKET.toString() : null;
     }
 
     private static String setting() {

@@ -55,7 +55,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void whatAnExecutorTookAndForgot_runsElsewhereOnceInsistedOn() {
+    void taskThatTheExecutorNeverStarts_runsOnTheFallback() {
         List<Integer> ran = new ArrayList<>();
         List<Runnable> forgotten = new ArrayList<>();
         SerialExecutor serial = new SerialExecutor(forgotten::add);

@@ -18,7 +18,7 @@ class CampaignLeavingTest extends CampaignSteps {
         assertThat(reason(effects)).isEqualTo("the candidacy was closed");
         assertThat(effects).last().isEqualTo(new CampaignEffect.Withdraw(generation, OWN_PATH, true));
         assertThat(step(new CampaignEvent.Withdrawn(generation, Code.OK)))
-                .containsExactly(told(new CandidacyEvent.Closed()), new CampaignEffect.Finish());
+                .containsExactly(notified(new CandidacyEvent.Closed()), new CampaignEffect.Finish());
         assertThat(connected()).isEmpty();
     }
 
@@ -45,11 +45,11 @@ class CampaignLeavingTest extends CampaignSteps {
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(shared, new CampaignEvent.Listed(generation, Code.NOAUTH, List.of()));
         assertThat(step(shared, new CampaignEvent.CloseRequested()))
-                .containsExactly(told(new CandidacyEvent.Closed()), new CampaignEffect.Finish());
+                .containsExactly(notified(new CandidacyEvent.Closed()), new CampaignEffect.Finish());
     }
 
     @Test
-    void resigned_takesItsZnodeBack_restsAndStandsAgain() {
+    void resigned_deletesItsZnode_pausesAndRejoins() {
         lead();
         long rest = TimeUnit.SECONDS.toNanos(30);
         assertThat(step(new CampaignEvent.ResignRequested(rest)))
@@ -80,19 +80,19 @@ class CampaignLeavingTest extends CampaignSteps {
     }
 
     @Test
-    void steppingAsideForSomebodyWhoIsNotThere_leadsOn() {
+    void steppingAsideForAnUnknownCandidate_keepsLeading() {
         Lease lease = lead();
         step(new CampaignEvent.StepAsideRequested("nobody"));
         List<CampaignEffect> effects = listed(OWN, "y-0000000008");
         assertThat(reason(effects)).isEmpty();
         assertThat(effects.get(0))
-                .isEqualTo(told(CandidacyEvent.Warning.of(
+                .isEqualTo(notified(CandidacyEvent.Warning.of(
                         "cannot step aside for nobody: no such candidate is waiting behind this one")));
         assertThat(lease.isCurrent()).isTrue();
     }
 
     @Test
-    void firstOfTheLine_goesBehindOneOfHigherPriority_unlessItLeadsAlready() {
+    void firstCandidate_yieldsToAHigherPriority_unlessItLeadsAlready() {
         connected();
         assertThat(listed(OWN, "_c_y-p5-candidate-0000000009"))
                 .last()
@@ -101,7 +101,7 @@ class CampaignLeavingTest extends CampaignSteps {
     }
 
     @Test
-    void confirmationOfAnEarlierList_doesNotMakeOneALeaderWhoIsMakingWay() {
+    void confirmationOfAnEarlierList_grantsNothingToAYieldingCandidate() {
         connected();
         listed(OWN);
         ownRead();
@@ -112,7 +112,7 @@ class CampaignLeavingTest extends CampaignSteps {
     }
 
     @Test
-    void leader_isNotDisturbedByAHigherPriority_unlessItMayBe() {
+    void leader_ignoresAHigherPriority_unlessPreemptible() {
         Lease lease = lead();
         step(new CampaignEvent.NodeChanged(OWN_PATH));
         listed(OWN, "_c_y-p5-candidate-0000000009");

@@ -19,7 +19,7 @@ class CampaignSteps {
     long nowNanos = 1;
     final Campaign campaign = campaign(CampaignSettings.election("/race"));
 
-    /** Generation of the last question. */
+    /** Generation of the last request. */
     int generation;
 
     /** Generation of the last confirmation. */
@@ -70,7 +70,7 @@ class CampaignSteps {
         return step(new CampaignEvent.Confirmed(confirmation, Code.OK));
     }
 
-    static CampaignEffect.Notify told(CandidacyEvent event) {
+    static CampaignEffect.Notify notified(CandidacyEvent event) {
         return new CampaignEffect.Notify(event);
     }
 

@@ -44,19 +44,19 @@ class CampaignTenureTest extends CampaignSteps {
     @Test
     void leaderDisconnected_leadsAsLongAsItsLease() {
         Lease lease = lead();
-        assertThat(step(new CampaignEvent.Disconnected())).containsExactly(told(new CandidacyEvent.Disconnected()));
+        assertThat(step(new CampaignEvent.Disconnected())).containsExactly(notified(new CandidacyEvent.Disconnected()));
         assertThat(campaign.deadlineNanos()).isEqualTo(lease.untilNanos());
         assertThat(reason(timePassed(TIMEOUT / 2))).isNotEmpty();
     }
 
     @Test
-    void leaderReconnectedInTime_leadsOnWithoutAWord() {
+    void leaderReconnectedInTime_keepsLeading() {
         Lease lease = lead();
         step(new CampaignEvent.Disconnected());
         pass(1000);
         assertThat(connected())
                 .containsExactly(
-                        told(new CandidacyEvent.Connected(SESSION)),
+                        notified(new CandidacyEvent.Connected(SESSION)),
                         new CampaignEffect.ListCandidates(generation, false));
         assertThat(listed(OWN))
                 .containsExactly(
@@ -67,7 +67,7 @@ class CampaignTenureTest extends CampaignSteps {
     }
 
     @Test
-    void leaderReconnectedTooLate_isGrantedAnewLeadershipOfTheSameToken() {
+    void leaderReconnectedTooLate_getsANewLeadershipWithTheSameToken() {
         Lease lease = lead();
         step(new CampaignEvent.Disconnected());
         timePassed(TIMEOUT / 2);
@@ -95,7 +95,7 @@ class CampaignTenureTest extends CampaignSteps {
         assertThat(reason(effects)).isEqualTo("the session expired");
         assertThat(effects)
                 .endsWith(
-                        told(new CandidacyEvent.SessionLost(SESSION)),
+                        notified(new CandidacyEvent.SessionLost(SESSION)),
                         new CampaignEffect.RemoveFormer(new FormerZnodes.Former(SESSION, OWN_PATH, false)));
         step(new CampaignEvent.Connected(0x7003, TIMEOUT));
         assertThat(listed(OWN))

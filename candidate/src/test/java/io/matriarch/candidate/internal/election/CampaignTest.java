@@ -16,7 +16,7 @@ class CampaignTest extends CampaignSteps {
     void connected_listsTheCandidates() {
         assertThat(connected())
                 .containsExactly(
-                        told(new CandidacyEvent.Connected(SESSION)), new CampaignEffect.ListCandidates(1, false));
+                        notified(new CandidacyEvent.Connected(SESSION)), new CampaignEffect.ListCandidates(1, false));
     }
 
     @Test
@@ -27,7 +27,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void parentsMissing_areMadeAsContainers_andNothingIsAskedOfThoseThatExist() {
+    void missingParents_areCreatedAsContainers_andExistingOnesAreUntouched() {
         Campaign deep = campaign(CampaignSettings.election("/a/b/c"));
         step(deep, new CampaignEvent.Connected(SESSION, TIMEOUT));
         assertThat(step(deep, new CampaignEvent.Listed(1, Code.NONODE, List.of())))
@@ -42,7 +42,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void rootMissing_isToldWithTheChroot() {
+    void missingRoot_isReportedWithTheChroot() {
         Campaign lost = campaign(new CampaignSettings(
                 "/race", ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL, "/no/such"));
         step(lost, new CampaignEvent.Connected(SESSION, TIMEOUT));
@@ -51,11 +51,11 @@ class CampaignTest extends CampaignSteps {
         assertThat(step(lost, new CampaignEvent.ParentCreated(generation, Code.NONODE)))
                 .containsExactly(
                         new CampaignEffect.Refused(why, false),
-                        told(CandidacyEvent.Warning.of(why + "; retrying in 1000 ms")));
+                        notified(CandidacyEvent.Warning.of(why + "; retrying in 1000 ms")));
     }
 
     @Test
-    void candidateThatMayNotReadItsOwnZnode_takesItBackAndLetsOthersGoFirst() {
+    void candidateThatMayNotReadItsOwnZnode_deletesItAndLetsOthersLead() {
         connected();
         listed(OWN, "z-0000000009");
         List<CampaignEffect> effects = step(new CampaignEvent.OwnNodeRead(generation, Code.NOAUTH, 0, 0));
@@ -66,7 +66,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void parentTakenAwayBeforeTheCreate_isMadeAgain() {
+    void parentDeletedBeforeTheCreate_isRecreated() {
         connected();
         listed();
         assertThat(step(new CampaignEvent.NodeCreated(generation, Code.NONODE, null)))
@@ -82,7 +82,7 @@ class CampaignTest extends CampaignSteps {
         connected();
         listed("z-0000000006", OWN);
         step(new CampaignEvent.PredecessorRead(generation, Code.OK));
-        assertThat(step(new CampaignEvent.Disconnected())).containsExactly(told(new CandidacyEvent.Disconnected()));
+        assertThat(step(new CampaignEvent.Disconnected())).containsExactly(notified(new CandidacyEvent.Disconnected()));
         assertThat(connected()).last().isEqualTo(new CampaignEffect.ListCandidates(generation, false));
         assertThat(listed("z-0000000006", OWN))
                 .first()
@@ -102,7 +102,7 @@ class CampaignTest extends CampaignSteps {
         connected();
         assertThat(listed("_c_y-candidate-0000000008", OWN))
                 .containsExactly(
-                        told(new CandidacyEvent.Entered(OWN_PATH, 7, SESSION)),
+                        notified(new CandidacyEvent.Entered(OWN_PATH, 7, SESSION)),
                         new CampaignEffect.ReadOwnNode(generation, OWN_PATH),
                         new CampaignEffect.Confirm(1, OWN_PATH));
         assertThat(ownRead()).isEmpty();
@@ -132,7 +132,7 @@ class CampaignTest extends CampaignSteps {
         assertThat(campaign.problem().message()).contains("not confirmed within 4000 ms");
         assertThat(effects)
                 .containsExactly(
-                        told(CandidacyEvent.Warning.of(campaign.problem().message())),
+                        notified(CandidacyEvent.Warning.of(campaign.problem().message())),
                         new CampaignEffect.ListCandidates(generation, false));
     }
 
@@ -143,7 +143,7 @@ class CampaignTest extends CampaignSteps {
                 .contains(new CampaignEffect.ReadPredecessor(generation, "/race/z-0000000006"));
         assertThat(step(new CampaignEvent.PredecessorRead(generation, Code.OK)))
                 .containsExactly(
-                        told(new CandidacyEvent.Waiting(OWN_PATH, "/race/z-0000000006")),
+                        notified(new CandidacyEvent.Waiting(OWN_PATH, "/race/z-0000000006")),
                         new CampaignEffect.ReadOwnNode(generation, OWN_PATH));
         assertThat(ownRead()).isEmpty();
         assertThat(campaign.deadlineNanos()).isEqualTo(Deadline.NEVER);
@@ -187,7 +187,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void lostCreateReplyOfANameThatAllShare_isAskedForByItsSession() {
+    void lostCreateReplyOfASharedName_isResolvedByTheSession() {
         Campaign mesos = campaign(new CampaignSettings(
                 "/mesos", ZnodeNaming.MESOS, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL));
         step(mesos, new CampaignEvent.Connected(SESSION, TIMEOUT));
@@ -206,7 +206,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void answerOfAnOlderGeneration_isVoid() {
+    void replyOfAnOlderGeneration_isIgnored() {
         connected();
         int old = generation;
         step(new CampaignEvent.Disconnected());
@@ -215,7 +215,7 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void answerToAQuestionOfALostConnection_isVoid() {
+    void replyOnALostConnection_isIgnored() {
         connected();
         int old = generation;
         step(new CampaignEvent.Disconnected());
@@ -223,18 +223,19 @@ class CampaignTest extends CampaignSteps {
     }
 
     @Test
-    void refusedOperation_isToldAndTriedAgain() {
+    void rejectedOperation_isReportedAndRetried() {
         connected();
         assertThat(step(new CampaignEvent.Listed(generation, Code.NOAUTH, List.of())))
                 .containsExactly(
                         new CampaignEffect.Refused("listing /race: no permission (NOAUTH)", true),
-                        told(CandidacyEvent.Warning.of("listing /race: no permission (NOAUTH); retrying in 1000 ms")));
+                        notified(CandidacyEvent.Warning.of(
+                                "listing /race: no permission (NOAUTH); retrying in 1000 ms")));
         assertThat(timePassed(Campaign.RETRY_MILLIS))
                 .containsExactly(new CampaignEffect.ListCandidates(generation, false));
     }
 
     @Test
-    void numbersNearTheirEnd_areToldOnce() {
+    void sequenceNumberNearOverflow_isReportedOnce() {
         connected();
         List<CampaignEffect> effects = listed(OWN_PREFIX + "1073741830");
         assertThat(effects)

@@ -99,7 +99,7 @@ class ContentPublisherTest {
     }
 
     @Test
-    void meters_tellWhetherACandidateLeads() throws Exception {
+    void meters_reportWhetherACandidateLeads() throws Exception {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         Candidacy candidacy = one.candidacy("/race").start();
         new CandidacyMetrics(candidacy).bindTo(registry);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A model of an ensemble and of candidates at it, for searching all that can happen between them. Requests and answers
- * travel in order per connection and take as long as somebody chooses; connections break with requests under way, of
+ * travel in order per connection and take as long as the test chooses; connections break with requests in flight, of
  * which any number may still be carried out; processes pause; sessions expire as early as the ensemble may let them.
  *
  * <p>After each move {@link #check} demands that at most one candidate holds a leadership.
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionWorld {
     static final int TIMEOUT_MILLIS = 8000;
 
-    /** Who closes the sessions of processes that have died. */
+    /** The witnesses that close the sessions of processes that have died. */
     enum Witnesses {
         /** Nobody: they end by their timeouts. */
         NONE,
@@ -53,7 +53,7 @@ final class ElectionWorld {
     private final long shortestLifeNanos;
     private final long tickMillis;
     private final boolean isCoarse;
-    private final boolean isMakingWay;
+    private final boolean hasHandovers;
     private final Witnesses witnesses;
 
     private long nowNanos = 1;
@@ -67,8 +67,8 @@ final class ElectionWorld {
     /**
      * @param shortestLifeMillis how long after a session's last sign of life it may expire at the earliest
      * @param tickMillis how much time passes at once
-     * @param isCoarse whether a candidate that gets on gets on until it has to wait for time
-     * @param isMakingWay whether candidates have priorities and leaders step aside for one another
+     * @param isCoarse whether a candidate that is scheduled runs until it has to wait for time
+     * @param hasHandovers whether candidates have priorities and leaders step aside for one another
      * @param witnesses whether processes die, too, and what follows
      */
     ElectionWorld(
@@ -76,11 +76,11 @@ final class ElectionWorld {
             long shortestLifeMillis,
             long tickMillis,
             boolean isCoarse,
-            boolean isMakingWay,
+            boolean hasHandovers,
             Witnesses witnesses) {
         this.witnesses = witnesses;
         this.isCoarse = isCoarse;
-        this.isMakingWay = isMakingWay;
+        this.hasHandovers = hasHandovers;
         this.tickMillis = tickMillis;
         this.shortestLifeNanos = TimeUnit.MILLISECONDS.toNanos(shortestLifeMillis);
         for (int i = 0; i < candidates; i++) {
@@ -137,7 +137,7 @@ final class ElectionWorld {
         return leaders;
     }
 
-    /** Connects everybody, lets everything arrive, and says whether exactly one leads in the end. */
+    /** Connects all candidates, lets everything arrive, and says whether exactly one leads in the end. */
     boolean heals() {
         for (int round = 0; round < 200; round++) {
             for (Candidate candidate : candidates) {
@@ -157,18 +157,18 @@ final class ElectionWorld {
         private Campaign campaign;
         private final Deque<Request> inFlight = new ArrayDeque<>();
 
-        /** What the client would deliver next; a paused process takes nothing. */
+        /** The events that the client has yet to deliver; a paused process takes nothing. */
         private final Deque<CampaignEvent> arrived = new ArrayDeque<>();
 
         private final List<String> watches = new ArrayList<>();
         private long uuids;
         private long session;
-        private long lastSignNanos;
+        private long lastHeartbeatNanos;
         private boolean isConnected;
         private boolean isPaused;
 
         /** The session ended, and the process has not heard of it yet; it opens another once it has. */
-        private boolean isExpiryUnheard;
+        private boolean isExpiryPending;
 
         Candidate(int number) {
             this.number = number;
@@ -180,7 +180,7 @@ final class ElectionWorld {
                     new CampaignSettings(
                             "/race",
                             ZnodeNaming.CANDIDATE,
-                            isMakingWay ? number : 0,
+                            hasHandovers ? number : 0,
                             number == 1,
                             CampaignGoal.LEAD,
                             false,
@@ -201,27 +201,27 @@ final class ElectionWorld {
             if (witnesses == Witnesses.HASTY && isPaused && session != 0) {
                 moves.add(new Move(number, "'s witness closes its session", 5, this::expire));
             }
-            if (!isConnected && !isExpiryUnheard) {
+            if (!isConnected && !isExpiryPending) {
                 moves.add(new Move(number, " connects", 10, this::connect));
             } else if (isConnected) {
                 if (!inFlight.isEmpty() && !isCoarse) {
-                    moves.add(new Move(number, "'s request is carried out", 15, this::carryOut));
+                    moves.add(new Move(number, "'s request is carried out", 15, this::applyRequest));
                 }
                 moves.add(new Move(number, " is cut off", 1, this::cutOff));
                 if (!inFlight.isEmpty()) {
                     moves.add(new Move(number, " is cut off behind its request", 1, () -> {
-                        carryOut();
+                        applyRequest();
                         cutOff();
                     }));
                 }
             }
             if (isCoarse && !isPaused && (!arrived.isEmpty() || !inFlight.isEmpty() || isDue())) {
-                moves.add(new Move(number, " gets on", 1, this::getOn));
+                moves.add(new Move(number, " gets on", 1, this::runUntilIdle));
             } else if (!isPaused && (!arrived.isEmpty() || isDue())) {
-                moves.add(new Move(number, " goes on", 15, this::goOn));
+                moves.add(new Move(number, " goes on", 15, this::handleNext));
             }
             moves.add(new Move(number, (isPaused ? " wakes" : " is paused"), 1, () -> isPaused = !isPaused));
-            if (session != 0 && nowNanos - lastSignNanos >= shortestLifeNanos) {
+            if (session != 0 && nowNanos - lastHeartbeatNanos >= shortestLifeNanos) {
                 moves.add(new Move(number, "'s session expires", 10, this::expire));
             }
             if (!isPaused && isLeading()) {
@@ -231,9 +231,9 @@ final class ElectionWorld {
                         1,
                         () -> step(new CampaignEvent.ResignRequested(TimeUnit.SECONDS.toNanos(1)))));
             }
-            if (isMakingWay && !isPaused && isLeading() && nodes.size() > 1) {
+            if (hasHandovers && !isPaused && isLeading() && nodes.size() > 1) {
                 moves.add(new Move(
-                        number, " steps aside", 1, () -> step(new CampaignEvent.StepAsideRequested(lastInLine()))));
+                        number, " steps aside", 1, () -> step(new CampaignEvent.StepAsideRequested(lastInQueue()))));
             }
         }
 
@@ -243,19 +243,19 @@ final class ElectionWorld {
 
         void settle() {
             isPaused = false;
-            getOn();
+            runUntilIdle();
             if (!isConnected) {
                 connect();
             }
-            getOn();
+            runUntilIdle();
         }
 
-        private void getOn() {
+        private void runUntilIdle() {
             while (!arrived.isEmpty() || !inFlight.isEmpty() || isDue()) {
                 if (!inFlight.isEmpty()) {
-                    carryOut();
+                    applyRequest();
                 } else {
-                    goOn();
+                    handleNext();
                 }
                 check();
             }
@@ -266,7 +266,7 @@ final class ElectionWorld {
             if (session == 0) {
                 session = ++sessions;
             }
-            lastSignNanos = nowNanos;
+            lastHeartbeatNanos = nowNanos;
             arrived.add(new CampaignEvent.Connected(session, TIMEOUT_MILLIS));
         }
 
@@ -285,7 +285,7 @@ final class ElectionWorld {
         private void expire() {
             long ended = session;
             session = 0;
-            isExpiryUnheard = true;
+            isExpiryPending = true;
             if (isConnected) {
                 cutOff();
             }
@@ -302,23 +302,23 @@ final class ElectionWorld {
         /** Some of what it sent may still arrive; then its witness closes the session, and it is started again. */
         private void die() {
             if (!inFlight.isEmpty()) {
-                carryOut();
+                applyRequest();
             }
             if (session != 0) {
                 expire();
             }
             isConnected = false;
             isPaused = false;
-            isExpiryUnheard = false;
+            isExpiryPending = false;
             inFlight.clear();
             arrived.clear();
             campaign = newCampaign();
         }
 
-        private void goOn() {
+        private void handleNext() {
             CampaignEvent event = arrived.poll();
             if (event instanceof CampaignEvent.SessionExpired) {
-                isExpiryUnheard = false;
+                isExpiryPending = false;
             }
             step(event == null ? new CampaignEvent.TimePassed() : event);
         }
@@ -331,7 +331,7 @@ final class ElectionWorld {
                         readyGrants += event instanceof CampaignEvent.Confirmed ? 0 : 1;
                     }
                 } else if (!(effect instanceof CampaignEffect.Finish)) {
-                    ask(effect);
+                    send(effect);
                 }
             }
         }
@@ -344,7 +344,7 @@ final class ElectionWorld {
             highestToken = leadership.fencingToken();
         }
 
-        private void ask(CampaignEffect effect) {
+        private void send(CampaignEffect effect) {
             if (isConnected) {
                 inFlight.add(new Request(effect));
                 return;
@@ -355,11 +355,11 @@ final class ElectionWorld {
             }
         }
 
-        /** The first request under way reaches the ensemble, and its answer the client. */
-        private void carryOut() {
+        /** The first request in flight reaches the ensemble, and its answer the client. */
+        private void applyRequest() {
             CampaignEffect effect = inFlight.remove().effect();
             if (session != 0) {
-                lastSignNanos = nowNanos;
+                lastHeartbeatNanos = nowNanos;
             }
             CampaignEvent answer = answer(effect, Code.OK);
             if (answer != null) {
@@ -420,7 +420,7 @@ final class ElectionWorld {
         }
     }
 
-    private String lastInLine() {
+    private String lastInQueue() {
         List<String> names = nodes.keySet().stream()
                 .map(path -> path.substring(path.lastIndexOf('/') + 1))
                 .toList();
@@ -434,7 +434,7 @@ final class ElectionWorld {
         }
         for (Candidate candidate : candidates) {
             if (candidate.watches.remove(path)) {
-                // A client that is away hears of it when it has connected again.
+                // A disconnected client is notified when it reconnects.
                 candidate.arrived.add(new CampaignEvent.NodeChanged(path));
             }
         }

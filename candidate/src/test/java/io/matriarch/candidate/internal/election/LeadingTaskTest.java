@@ -95,20 +95,20 @@ class LeadingTaskTest {
     }
 
     @Test
-    void candidateThatIsNotWell_givesWay_andStandsAgainWhenItIs() throws Exception {
-        AtomicBoolean isWell = new AtomicBoolean();
-        Candidacy sick = one.candidacy(RACE)
-                .healthy(isWell::get, Duration.ofMillis(50))
+    void unhealthyCandidate_stepsDown_andRejoinsWhenHealthy() throws Exception {
+        AtomicBoolean isHealthy = new AtomicBoolean();
+        Candidacy unhealthy = one.candidacy(RACE)
+                .healthy(isHealthy::get, Duration.ofMillis(50))
                 .whileLeading(until("sick"))
                 .start();
-        Candidacy well = two.candidacy(RACE).whileLeading(until("well")).start();
+        Candidacy standby = two.candidacy(RACE).whileLeading(until("well")).start();
         assertThat(next()).isEqualTo("well leads");
-        isWell.set(true);
-        well.close();
+        isHealthy.set(true);
+        standby.close();
         assertThat(next()).isEqualTo("well ends");
         assertThat(next()).isEqualTo("sick leads");
-        isWell.set(false);
+        isHealthy.set(false);
         assertThat(next()).isEqualTo("sick ends");
-        sick.close();
+        unhealthy.close();
     }
 }

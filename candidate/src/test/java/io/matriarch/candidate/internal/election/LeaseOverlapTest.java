@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two candidates never lead together, whatever is lost, late, paused or cut off between them and the ensemble. */
 class LeaseOverlapTest {
-    /** What an ensemble guarantees at least: a session outlives its last sign of life by three quarters of its timeout. */
+    /** The minimum that an ensemble guarantees: a session outlives its last sign of life by three quarters of its timeout. */
     private static final int GUARANTEED_MILLIS = ElectionWorld.TIMEOUT_MILLIS * 3 / 4;
 
     private static void atRandom(int seeds, int candidates, int shortestLifeMillis, boolean isMakingWay, int[] grants) {
@@ -90,7 +90,7 @@ class LeaseOverlapTest {
     }
 
     @Test
-    void witnessThatTakesAPausedProcessForDead_isCaught() {
+    void witnessThatTreatsAPausedProcessAsDead_isCaught() {
         assertThatThrownBy(
                         () -> atRandom(2_000, 2, GUARANTEED_MILLIS, false, ElectionWorld.Witnesses.HASTY, new int[2]))
                 .isInstanceOf(AssertionError.class)

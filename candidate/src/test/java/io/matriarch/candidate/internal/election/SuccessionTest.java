@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.Test;
 
-/** How the next in line comes to lead without waiting for a write. */
+/** The next candidate leads without waiting for a write. */
 class SuccessionTest {
     private static final long SESSION = 0x7001;
     private static final int TIMEOUT = 8000;
@@ -24,7 +24,7 @@ class SuccessionTest {
     private final Campaign campaign =
             new Campaign(CampaignSettings.election("/race"), () -> new UUID(0, ++uuids), () -> nowNanos);
 
-    /** Generation of the last question. */
+    /** Generation of the last request. */
     private int generation;
 
     /** Generation of the last confirmation, and how many there were. */
@@ -60,7 +60,7 @@ class SuccessionTest {
     }
 
     /** The next in line behind {@code before}, with all that it asks for by itself answered but the confirmation. */
-    private void stand(String... before) {
+    private void join(String... before) {
         step(new CampaignEvent.Connected(SESSION, TIMEOUT));
         listed(before);
         step(new CampaignEvent.PredecessorRead(generation, Code.OK));
@@ -73,8 +73,8 @@ class SuccessionTest {
     }
 
     @Test
-    void nextInLine_leadsAsSoonAsTheListShowsIt_onTheConfirmationThatItHasReady() {
-        stand(LEADER, OWN);
+    void nextInQueue_leadsAsSoonAsTheListShowsIt_onTheConfirmationThatItHasReady() {
+        join(LEADER, OWN);
         nowNanos += TimeUnit.MILLISECONDS.toNanos(40);
         confirmed();
         nowNanos += TimeUnit.MILLISECONDS.toNanos(1000);
@@ -91,8 +91,8 @@ class SuccessionTest {
     }
 
     @Test
-    void nextInLine_renewsItsConfirmationEveryQuarterOfTheTimeout() {
-        stand(LEADER, OWN);
+    void nextInQueue_renewsItsConfirmationEveryQuarterOfTheTimeout() {
+        join(LEADER, OWN);
         confirmed();
         long quarter = TimeUnit.MILLISECONDS.toNanos(TIMEOUT / 4);
         assertThat(campaign.deadlineNanos() - nowNanos).isPositive().isLessThanOrEqualTo(quarter);
@@ -104,15 +104,15 @@ class SuccessionTest {
     }
 
     @Test
-    void nextInLine_hearsFromItsConfirmationThatItsZnodeIsGone() {
-        stand(LEADER, OWN);
+    void nextInQueue_detectsItsDeletedZnodeByItsConfirmation() {
+        join(LEADER, OWN);
         assertThat(step(new CampaignEvent.Confirmed(confirmation, Code.NONODE)))
                 .containsExactly(new CampaignEffect.ListCandidates(generation, false));
     }
 
     @Test
-    void thirdInLine_asksForAConfirmationWithTheList_whenItsPredecessorGoes() {
-        stand("_c_z-candidate-0000000005", LEADER, OWN);
+    void thirdInQueue_asksForAConfirmationWithTheList_whenItsPredecessorGoes() {
+        join("_c_z-candidate-0000000005", LEADER, OWN);
         assertThat(confirmation).isZero();
         assertThat(leaderGone())
                 .containsExactly(
@@ -125,8 +125,8 @@ class SuccessionTest {
     }
 
     @Test
-    void thirdInLine_preparesNothing_alsoAfterItsPredecessorWent() {
-        stand("_c_z-candidate-0000000005", "_c_z-candidate-0000000004", LEADER, OWN);
+    void thirdInQueue_preparesNothing_alsoAfterItsPredecessorWent() {
+        join("_c_z-candidate-0000000005", "_c_z-candidate-0000000004", LEADER, OWN);
         leaderGone();
         listed("_c_z-candidate-0000000004", "_c_z-candidate-0000000005", OWN);
         confirmed();
@@ -134,8 +134,8 @@ class SuccessionTest {
     }
 
     @Test
-    void confirmationThatWasAskedForTooLongAgo_grantsNothing() {
-        stand(LEADER, OWN);
+    void staleConfirmation_grantsNothing() {
+        join(LEADER, OWN);
         confirmed();
         nowNanos += TimeUnit.MILLISECONDS.toNanos(TIMEOUT * 3 / 8 + 1);
         leaderGone();
@@ -145,7 +145,7 @@ class SuccessionTest {
 
     @Test
     void confirmationOfALostConnection_grantsNothing() {
-        stand(LEADER, OWN);
+        join(LEADER, OWN);
         confirmed();
         step(new CampaignEvent.Disconnected());
         step(new CampaignEvent.Connected(SESSION, TIMEOUT));
@@ -155,7 +155,7 @@ class SuccessionTest {
 
     @Test
     void confirmationOfAnEarlierSession_grantsNothing() {
-        stand(LEADER, OWN);
+        join(LEADER, OWN);
         confirmed();
         step(new CampaignEvent.SessionExpired());
         step(new CampaignEvent.Connected(SESSION + 1, TIMEOUT));
@@ -167,8 +167,8 @@ class SuccessionTest {
     }
 
     @Test
-    void leaderThatCeased_leadsAgainOnlyByAConfirmationAskedForSince() {
-        stand(LEADER, OWN);
+    void formerLeader_needsANewConfirmationToLeadAgain() {
+        join(LEADER, OWN);
         confirmed();
         leaderGone();
         assertThat(isLeading(listed(OWN))).isTrue();

@@ -20,7 +20,7 @@ class TenureTest {
     private final Tenure tenure = new Tenure(outbox, () -> nowNanos);
 
     /** Generations count from 1. */
-    private int asked;
+    private int requested;
 
     @BeforeEach
     void becomeEligible() {
@@ -34,11 +34,11 @@ class TenureTest {
 
     private void ask() {
         tenure.confirm(nowNanos, PATH, TIMEOUT);
-        asked++;
+        requested++;
     }
 
     private boolean confirmed() {
-        assertThat(tenure.isAnswered(asked)).isTrue();
+        assertThat(tenure.isAnswered(requested)).isTrue();
         return tenure.confirmed(nowNanos, SESSION, TIMEOUT);
     }
 
@@ -66,7 +66,7 @@ class TenureTest {
     }
 
     @Test
-    void timeToStop_goesOnAfterTheLeadershipEnded() {
+    void timeToStop_continuesAfterTheLeadershipEnded() {
         ask();
         confirmed();
         Lease lease = tenure.lease();
@@ -88,7 +88,7 @@ class TenureTest {
     }
 
     @Test
-    void answerAtTheLastMoment_isTooLate() {
+    void replyAtTheDeadline_isTooLate() {
         ask();
         pass(TIMEOUT / 2);
         assertThat(confirmed()).isFalse();
@@ -96,13 +96,13 @@ class TenureTest {
     }
 
     @Test
-    void answerToAnEarlierQuestion_orOfALostConnection_isNone() {
+    void replyToAnEarlierRequest_orOfALostConnection_isIgnored() {
         ask();
         pass(TIMEOUT / 8);
         ask();
-        assertThat(tenure.isAnswered(asked - 1)).isFalse();
+        assertThat(tenure.isAnswered(requested - 1)).isFalse();
         tenure.disconnected();
-        assertThat(tenure.isAnswered(asked)).isFalse();
+        assertThat(tenure.isAnswered(requested)).isFalse();
     }
 
     @Test
@@ -113,7 +113,7 @@ class TenureTest {
         ask();
         long stepped = nowNanos;
         pass(TIMEOUT); // the process sleeps between the step's time and this moment
-        assertThat(tenure.isAnswered(asked)).isTrue();
+        assertThat(tenure.isAnswered(requested)).isTrue();
         assertThat(tenure.confirmed(stepped, SESSION, TIMEOUT)).isFalse();
         assertThat(lease.isCurrent()).isFalse();
         outbox.open();
@@ -125,7 +125,7 @@ class TenureTest {
     }
 
     @Test
-    void deadline_isTheNextQuestionWhileConnected_elseTheEnd() {
+    void deadline_isTheNextRenewalWhileConnected_elseTheExpiry() {
         assertThat(tenure.deadlineNanos(true)).isEqualTo(Deadline.NEVER);
         ask();
         confirmed();

@@ -29,7 +29,7 @@ import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is added once is done once, in order, on Apache's real server. */
+/** Each item is delivered once and in order, on a ZooKeeper server. */
 @Timeout(60)
 class WorkQueueTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -38,7 +38,7 @@ class WorkQueueTest extends TwoSessions {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static List<String> workOff(WorkQueue queue) {
+    private static List<String> consume(WorkQueue queue) {
         List<String> done = new ArrayList<>();
         try {
             for (Optional<WorkQueue.Item> next = queue.take(Duration.ofMillis(200));
@@ -61,8 +61,8 @@ class WorkQueueTest extends TwoSessions {
             added.add("order-" + i);
             queue.add("order-" + i, bytes("x" + i));
         }
-        CompletableFuture<List<String>> mine = CompletableFuture.supplyAsync(() -> workOff(queue));
-        List<String> others = workOff(two.queue("/orders"));
+        CompletableFuture<List<String>> mine = CompletableFuture.supplyAsync(() -> consume(queue));
+        List<String> others = consume(two.queue("/orders"));
         List<String> all = new ArrayList<>(mine.join());
         assertThat(all).isSubsetOf(added).isSortedAccordingTo((a, b) -> added.indexOf(a) - added.indexOf(b));
         all.addAll(others);
@@ -70,7 +70,7 @@ class WorkQueueTest extends TwoSessions {
     }
 
     @Test
-    void whatIsGivenBack_orLeftByAnInstanceThatEnds_goesToAnother() throws Exception {
+    void releasedOrAbandonedItem_goesToAnotherConsumer() throws Exception {
         WorkQueue queue = two.queue("/orders");
         queue.add("a", bytes("1"));
         WorkQueue.Item first = one.queue("/orders").take(TIMEOUT).orElseThrow();
@@ -94,7 +94,7 @@ class WorkQueueTest extends TwoSessions {
     }
 
     @Test
-    void whatIsTakenBack_isNotDone_unlessItWasBegun() throws Exception {
+    void removedItem_isNotDelivered_unlessAlreadyClaimed() throws Exception {
         WorkQueue queue = one.queue("/orders");
         queue.add("a", bytes(""));
         queue.add("b", bytes(""));
@@ -107,11 +107,11 @@ class WorkQueueTest extends TwoSessions {
     }
 
     @Test
-    void firstThingThatAQueueIsGiven_isNotLostWithItsConnection() throws Exception {
+    void firstItem_survivesAConnectionLoss() throws Exception {
         WorkQueue queue = one.queue("/orders");
         proxy.dropRequest(OpCode.multi);
         queue.add("a", bytes(""));
-        assertThat(workOff(queue)).containsExactly("a");
+        assertThat(consume(queue)).containsExactly("a");
         assertThat(proxy.isDropPending()).isFalse();
     }
 
@@ -130,7 +130,7 @@ class WorkQueueTest extends TwoSessions {
         for (String id : ids) {
             queue.add(id, bytes(""));
         }
-        assertThat(workOff(queue)).isEqualTo(ids);
+        assertThat(consume(queue)).isEqualTo(ids);
     }
 
     @Test
@@ -169,7 +169,7 @@ class WorkQueueTest extends TwoSessions {
         client.setACL(
                 "/orders/items/" + client.getChildren("/orders/items", false).get(0), ZooDefs.Ids.READ_ACL_UNSAFE, -1);
         client.close();
-        assertThat(workOff(two.queue("/orders"))).containsExactly("a");
+        assertThat(consume(two.queue("/orders"))).containsExactly("a");
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 class SessionKeeperTest {
     /** Else it would wait for ever: a lock that is asked for just then, for instance. */
     @Test
-    void whoeverComesWhileTheSessionIsClosed_isToldThatItIsOver() throws Exception {
+    void listenerAddedDuringClose_isNotified() throws Exception {
         SessionThread thread = new SessionThread("session");
         SessionKeeper keeper = new SessionKeeper(
                 watcher -> {
@@ -22,14 +22,14 @@ class SessionKeeperTest {
                 new UserThreads("listener"),
                 () -> "",
                 10_000);
-        CompletableFuture<Void> told = new CompletableFuture<>();
+        CompletableFuture<Void> notified = new CompletableFuture<>();
         thread.run(() -> keeper.abandon(() -> keeper.follow(new SessionListener() {
             @Override
             public void closed() {
-                told.complete(null);
+                notified.complete(null);
             }
         })));
-        assertThat(told.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(notified.get(30, TimeUnit.SECONDS)).isNull();
         thread.shutdown();
     }
 }

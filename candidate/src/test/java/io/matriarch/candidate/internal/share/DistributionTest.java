@@ -55,7 +55,7 @@ class DistributionTest {
     }
 
     @Test
-    void withoutInstances_nobodyHasAnything() {
+    void withoutInstances_noPartIsAssigned() {
         assertThat(Distribution.of(PARTS, List.of(), Map.of())).isEmpty();
     }
 

@@ -54,7 +54,7 @@ class LastWillTest {
     private Path directory;
 
     private ApacheServer server;
-    private ZooKeeper looker;
+    private ZooKeeper observer;
     private final List<ZooKeeper> owners = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
     private final Map<Process, ProcessHandle> witnesses = new HashMap<>();
@@ -62,7 +62,7 @@ class LastWillTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory, TIMEOUT_MILLIS);
-        looker = server.client();
+        observer = server.client();
     }
 
     @AfterEach
@@ -75,7 +75,7 @@ class LastWillTest {
         for (ZooKeeper owner : owners) {
             owner.close();
         }
-        looker.close();
+        observer.close();
         server.close();
     }
 
@@ -107,8 +107,8 @@ class LastWillTest {
         return command;
     }
 
-    private static void assertLeads(BufferedReader said) throws IOException {
-        assertThat(List.of(said.readLine(), said.readLine())).containsExactlyInAnyOrder("will", "leads");
+    private static void assertLeads(BufferedReader output) throws IOException {
+        assertThat(List.of(output.readLine(), output.readLine())).containsExactlyInAnyOrder("will", "leads");
     }
 
     private Process start(List<String> command) throws IOException {
@@ -133,13 +133,13 @@ class LastWillTest {
 
     private void awaitEnd(String znode) throws Exception {
         CompletableFuture<Void> gone = new CompletableFuture<>();
-        if (looker.exists(znode, event -> gone.complete(null)) != null) {
+        if (observer.exists(znode, event -> gone.complete(null)) != null) {
             assertThat(gone).succeedsWithin(TIMEOUT);
         }
     }
 
     private String place() throws Exception {
-        return RACE + "/" + looker.getChildren(RACE, false).get(0);
+        return RACE + "/" + observer.getChildren(RACE, false).get(0);
     }
 
     @Test
@@ -157,10 +157,10 @@ class LastWillTest {
         Process leader = leader();
         ProcessHandle witness = witnessOf(leader, -1);
         witness.destroyForcibly();
-        BufferedReader said = leader.inputReader();
-        assertThat(said.readLine()).isEqualTo("no will");
-        assertThat(said.readLine()).isEqualTo("will");
-        assertThat(looker.getChildren(RACE, false)).hasSize(1);
+        BufferedReader output = leader.inputReader();
+        assertThat(output.readLine()).isEqualTo("no will");
+        assertThat(output.readLine()).isEqualTo("will");
+        assertThat(observer.getChildren(RACE, false)).hasSize(1);
         String place = place();
         leader.destroyForcibly();
         awaitEnd(place);
@@ -174,7 +174,7 @@ class LastWillTest {
         signal("USR1", witness.pid());
         assertThat(leader.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
         assertThat(witness.isAlive()).isTrue();
-        assertThat(looker.getChildren(RACE, false)).hasSize(1);
+        assertThat(observer.getChildren(RACE, false)).hasSize(1);
         String place = place();
         leader.destroyForcibly();
         awaitEnd(place);
@@ -185,7 +185,7 @@ class LastWillTest {
      * the test holds the pipe open and gives the leader a parent that never reaps it.
      */
     @Test
-    void leaderWhoseMemoryTakesLongToGiveBack_isFollowedBefore() throws Exception {
+    void leaderWithALargeHeap_isReplacedBeforeItsMemoryIsFreed() throws Exception {
         assumeThat(Path.of("/usr/bin/setpriv")).exists();
         List<String> command =
                 new ArrayList<>(List.of("/bin/sh", "-c", "exec 3<&0; \"$@\" <&3 & exec sleep 600", "sh"));
@@ -221,7 +221,7 @@ class LastWillTest {
         Process leader = leader();
         signal("STOP", leader.pid());
         assertThat(leader.waitFor(1, TimeUnit.SECONDS)).isFalse();
-        assertThat(looker.getChildren(RACE, false)).hasSize(1);
+        assertThat(observer.getChildren(RACE, false)).hasSize(1);
         signal("CONT", leader.pid());
         String place = place();
         leader.destroyForcibly();
@@ -238,7 +238,7 @@ class LastWillTest {
         signal("USR2", leader.pid());
         signal("USR1", witness.pid());
         assertThat(leader.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
-        assertThat(looker.getChildren(RACE, false)).hasSize(1);
+        assertThat(observer.getChildren(RACE, false)).hasSize(1);
         String place = place();
         leader.destroyForcibly();
         awaitEnd(place);
@@ -261,7 +261,7 @@ class LastWillTest {
         machine.suspend();
         signal("USR1", witnessOf(leader, -1).pid());
         assertThat(leader.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
-        assertThat(looker.getChildren(RACE, false)).hasSize(1);
+        assertThat(observer.getChildren(RACE, false)).hasSize(1);
         machine.dispose();
         String place = place();
         leader.destroyForcibly();
@@ -367,42 +367,42 @@ class LastWillTest {
     }
 
     @Test
-    void programThatBecomesAnother_keepsItsSession_untilThatOneDies() throws Exception {
+    void programThatCallsExec_keepsItsSession_untilItDies() throws Exception {
         ZooKeeper owner = owner();
         Process program = program(owner, owner.getSessionPasswd(), "echo on; exec sleep 100");
         assertThat(program.inputReader().readLine()).isEqualTo("on");
         assertThat(program.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
-        assertThat(looker.exists(MINE, false)).isNotNull();
+        assertThat(observer.exists(MINE, false)).isNotNull();
         program.destroyForcibly();
         awaitEnd(MINE);
     }
 
     @Test
-    void programThatLetsGoOfItsEndAndLives_keepsItsSession() throws Exception {
+    void programThatClosesThePipeAndLives_keepsItsSession() throws Exception {
         ZooKeeper owner = owner();
         Process program = program(owner, owner.getSessionPasswd(), "exec 4>&-; wait $!; echo ended; exec sleep 100");
         assertThat(program.inputReader().readLine()).isEqualTo("ended");
-        assertThat(looker.exists(MINE, false)).isNotNull();
+        assertThat(observer.exists(MINE, false)).isNotNull();
     }
 
     @Test
-    void childThatInheritedTheEnd_keepsTheSessionWhileItLives() throws Exception {
+    void childThatInheritedThePipe_keepsTheSessionWhileItLives() throws Exception {
         ZooKeeper owner = owner();
         Process program = program(owner, owner.getSessionPasswd(), "sleep 100 & echo $!; kill -KILL $$");
         ProcessHandle child = handle(program.inputReader().readLine());
         assertThat(program.onExit()).succeedsWithin(TIMEOUT);
         assertThat(witnesses.get(program).isAlive()).isTrue();
-        assertThat(looker.exists(MINE, false)).isNotNull();
+        assertThat(observer.exists(MINE, false)).isNotNull();
         child.destroyForcibly();
         awaitEnd(MINE);
     }
 
     @Test
-    void passwordThatDoesNotFit_closesNothing() throws Exception {
+    void wrongPassword_closesNothing() throws Exception {
         ZooKeeper owner = owner();
         Process program = program(owner, new byte[16], "kill -KILL $$");
         assertThat(witnesses.get(program).onExit()).succeedsWithin(TIMEOUT);
-        assertThat(looker.exists(MINE, false)).isNotNull();
+        assertThat(observer.exists(MINE, false)).isNotNull();
     }
 
     /** A connection to a host that is gone takes minutes to fail; here nobody takes any more of them. */
@@ -427,7 +427,7 @@ class LastWillTest {
     }
 
     @Test
-    void serverThatIsDead_isNotAskedAnyMoreOnceAnotherHasAnswered() throws Exception {
+    void deadServer_isNotRetriedAfterAnotherHasResponded() throws Exception {
         InetSocketAddress dead;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             dead = (InetSocketAddress) free.getLocalSocketAddress();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WitnessFailureTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final List<String> troubles = new CopyOnWriteArrayList<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
     private final List<ApplicationWitness> witnesses = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hanging = new CompletableFuture<>();
@@ -101,7 +101,7 @@ class WitnessFailureTest {
         fault = failure;
         return ElectionSession.builder(server.address())
                 .sessionTimeout(Duration.ofSeconds(2))
-                .onWarning(troubles::add)
+                .onWarning(warnings::add)
                 .witness(ApplicationWitness::new)
                 .onLastWillChange(isLeft -> {
                     reports.add(isLeft);
@@ -127,7 +127,7 @@ class WitnessFailureTest {
     void callbackThatThrows_isReportedAndRetried(String callback) throws Exception {
         try (ElectionSession session = session(callback, WitnessFailureTest::throwError)) {
             lead(session);
-            Polling.untilAsserted(() -> assertThat(troubles).anyMatch(text -> text.contains("broken callback")));
+            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("broken callback")));
             assertThat(session.hasLastWill()).isFalse();
             faultyCallback = "";
             Polling.until(session::hasLastWill);
@@ -138,10 +138,10 @@ class WitnessFailureTest {
     @Test
     void supplierThatReturnsNull_isReported() throws Exception {
         try (ElectionSession session = ElectionSession.builder(server.address())
-                .onWarning(troubles::add)
+                .onWarning(warnings::add)
                 .witness(() -> null)
                 .start()) {
-            Polling.untilAsserted(() -> assertThat(troubles).anyMatch(text -> text.contains("null")));
+            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("null")));
             assertThat(session.hasLastWill()).isFalse();
         }
     }

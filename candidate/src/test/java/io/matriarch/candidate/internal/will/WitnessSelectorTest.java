@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(60)
 @Isolated("sets a system property and counts child processes")
 class WitnessSelectorTest {
-    private final List<String> troubles = new CopyOnWriteArrayList<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
     private final Set<ProcessHandle> otherChildren =
             ProcessHandle.current().children().collect(Collectors.toSet());
@@ -61,7 +61,7 @@ class WitnessSelectorTest {
 
     private ElectionSession.Builder builder() {
         return ElectionSession.builder(server.address())
-                .onWarning(troubles::add)
+                .onWarning(warnings::add)
                 .onLastWillChange(reports::add);
     }
 
@@ -98,7 +98,7 @@ class WitnessSelectorTest {
     void staleSocket_isReported() throws Exception {
         listen().close();
         try (ElectionSession session = builder().start()) {
-            Polling.untilAsserted(() -> assertThat(troubles).anyMatch(text -> text.contains(socket.toString())));
+            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains(socket.toString())));
             assertThat(session.hasLastWill()).isFalse();
         }
     }
