@@ -36,7 +36,7 @@ public final class ApacheServer implements AutoCloseable {
         return start(directory, 20 * TICK_MILLIS);
     }
 
-    /** @param longestMillis that a session may live without a sign of life */
+    /** Starts a server whose maximum session timeout is {@code longestMillis}. */
     public static ApacheServer start(Path directory, int longestMillis) throws Exception {
         return start(directory, longestMillis, 0);
     }

@@ -46,7 +46,7 @@ public final class LockWaiters {
         return join(path, MAX_ADMITTED, true);
     }
 
-    /** @param path of a lock, or a text that is no path for another kind of caller */
+    /** Joins the callers of {@code path}. Recipes other than locks pass a key that is not a valid path. */
     public Ticket join(String path, int capacity) {
         return join(path, capacity, false);
     }

@@ -41,6 +41,7 @@ final class SuspendAwareClock {
         return OWN.nanos();
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     long nanos() {
         while (true) {
             Lead known = lead.get();

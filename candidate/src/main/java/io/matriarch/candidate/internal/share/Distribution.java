@@ -26,6 +26,7 @@ final class Distribution {
      *
      * @param before the previous instance of each part; may contain unknown parts and instances
      */
+    @SuppressWarnings("NullAway") // predates the check
     static Map<String, String> of(List<String> parts, Collection<String> instances, Map<String, String> before) {
         Map<String, String> next = new TreeMap<>();
         if (instances.isEmpty()) {
