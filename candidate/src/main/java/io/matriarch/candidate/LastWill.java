@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.znode.HexIds;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -100,6 +101,6 @@ public record LastWill(
     /** Omits the password. */
     @Override
     public String toString() {
-        return "last will for session 0x" + Long.toHexString(sessionId);
+        return "last will for session " + HexIds.of(sessionId);
     }
 }

@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.znode.HexIds;
 import java.util.Arrays;
-import java.util.Locale;
 
 /**
  * A candidate in an election or a member of a group.
@@ -31,6 +31,6 @@ public record Member(String path, long sequence, long sessionId, long czxid, lon
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%s of session 0x%x", path, sessionId);
+        return path + " of session " + HexIds.of(sessionId);
     }
 }

@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.session.WatchScope;
+import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.util.List;
@@ -125,7 +126,7 @@ public final class ZnodeKeeper implements AutoCloseable, SessionListener {
             // The watch fires either way, and the next round checks the owner.
             written = pinned.create(path, next, CreateMode.EPHEMERAL) ? next : null;
         } else if (stat.getEphemeralOwner() != client.getSessionId()) {
-            session.warn(path + " belongs to session 0x" + Long.toHexString(stat.getEphemeralOwner())
+            session.warn(path + " belongs to session " + HexIds.of(stat.getEphemeralOwner())
                     + "; waiting for it to be deleted");
         } else if (written != next) {
             written = null;

@@ -5,6 +5,7 @@ import io.matriarch.candidate.Problem;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.znode.Contenders;
+import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.util.List;
@@ -236,8 +237,8 @@ final class Campaign {
                 missing(own::create); // the parent was recreated, and another candidate has got the same name
             } else if (event.ephemeralOwner() != sessionId) {
                 tenure.end("its znode belongs to another session");
-                retryLater(own.path() + " belongs to session 0x" + Long.toHexString(event.ephemeralOwner())
-                        + ", not to 0x" + Long.toHexString(sessionId));
+                retryLater(own.path() + " belongs to session " + HexIds.of(event.ephemeralOwner()) + ", not to "
+                        + HexIds.of(sessionId));
             } else {
                 tenure.read(own.path(), event.czxid());
                 problem = settings.goal() == CampaignGoal.MEMBERSHIP ? null : problem;

@@ -1,11 +1,11 @@
 package io.matriarch.candidate.internal.election;
 
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zookeeper.Op;
@@ -133,6 +133,6 @@ final class Lease implements Leadership {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "leadership of %s, token 0x%x", path, fencingToken);
+        return "leadership of " + path + ", token " + HexIds.of(fencingToken);
     }
 }

@@ -1,10 +1,10 @@
 package io.matriarch.candidate.internal.session;
 
 import io.matriarch.candidate.Problem;
+import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.KeeperException.Code;
@@ -72,12 +72,8 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
     }
 
     private void lost(long zxid) {
-        String fact = String.format(
-                Locale.ROOT,
-                "the servers have lost their data or belong to another ensemble: their zxid is 0x%x, but this client"
-                        + " has seen 0x%x",
-                zxid,
-                formerZxid);
+        String fact = "the servers have lost their data or belong to another ensemble: their zxid is " + HexIds.of(zxid)
+                + ", but this client has seen " + HexIds.of(formerZxid);
         if (mayRejoin) {
             forget();
             keeper.warn(fact
@@ -117,10 +113,8 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
             throw new IllegalStateException(why);
         }
         if (!mayRejoin && token <= formerZxid) {
-            throw new IllegalStateException(String.format(
-                    Locale.ROOT,
-                    "the servers have lost their data: the fencing token 0x%x is lower than earlier ones",
-                    token));
+            throw new IllegalStateException("the servers have lost their data: the fencing token " + HexIds.of(token)
+                    + " is lower than earlier ones");
         }
     }
 
