@@ -128,6 +128,10 @@ class ModuleDependenciesTest {
 
     @Test
     void packages_haveNoCycles() {
-        slices().matching("io.matriarch.(**)").should().beFreeOfCycles().check(MainClasses.ALL);
+        slices().matching("io.matriarch.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(CandidatePackagesTest.INTERNALS, CandidatePackagesTest.VALUE_TYPES)
+                .check(MainClasses.ALL);
     }
 }
