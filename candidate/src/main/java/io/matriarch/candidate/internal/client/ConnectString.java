@@ -40,8 +40,7 @@ public final class ConnectString {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "'" + connectString
-                            + "' is not a valid connect string; expected host:port,host:port, or"
-                            + " host:port,host:port/path: "
+                            + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
                             + e.getMessage(),
                     e);
         }
@@ -80,13 +79,11 @@ public final class ConnectString {
                 String why = TlsHandshake.whyNot(socket, resolved.getHostName(), settings);
                 return address
                         + (why == null
-                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old"
-                                        + " leases after a restore?)"
+                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)"
                                 : ": " + why);
             }
             return address
-                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old"
-                    + " leases after a restore? is TLS on one side only?)";
+                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore? is TLS on one side only?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {

@@ -66,9 +66,8 @@ public final class ForeignZnodes {
         return ZnodeNaming.of(name)
                 .map(naming -> warning(parent, naming.family().description(), own.family()))
                 .orElse(parent + " holds znodes named " + VARIABLE.matcher(name).replaceAll("*")
-                        + ", which count as candidates because they end in a sequence number. If they belong to"
-                        + " another library, the two may not exclude each other. Otherwise use a path without other"
-                        + " children");
+                        + ", which count as candidates because they end in a sequence number. If they belong to another library, the two may"
+                        + " not exclude each other. Otherwise use a path without other children");
     }
 
     public static String warning(String path, String library, ZnodeNaming.Family own) {

@@ -114,8 +114,7 @@ final class ListenerCalls {
                 ? "its task has ignored the interrupt"
                 : "its listener has not returned";
         String what = "The leadership of " + candidate.path() + " has ended, but " + culprit
-                + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the"
-                + " process in this case.";
+                + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the process in this case.";
         problem.set(new Problem(Problem.Cause.OVERRUN, what));
         warnings.accept(what);
     }

@@ -174,9 +174,9 @@ final class OwnZnode {
         if (!isSequenceWarned && Math.abs(sequence) > SequenceNumber.WARNING) {
             isSequenceWarned = true;
             outbox.notifyListener(
-                    CandidacyEvent.Warning.of(settings.parent() + " has reached the sequence number " + sequence
-                            + " (other libraries fail at 2147483647); delete and recreate the path during"
-                            + " maintenance"));
+                    CandidacyEvent.Warning.of(
+                            settings.parent() + " has reached the sequence number " + sequence
+                                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
         }
     }
 

@@ -322,9 +322,9 @@ final class JobRunner implements CandidacyBuilder.Task {
             }
             if (isCutShort) {
                 // Work that is interrupted often returns normally, so a return does not show that it is complete.
-                session.warn("The run of the job at " + path + " for " + run.due()
-                        + " counts as abandoned, because this instance stopped or lost the leadership before"
-                        + " it ended.");
+                session.warn(
+                        "The run of the job at " + path + " for " + run.due()
+                                + " counts as abandoned, because this instance stopped or lost the leadership before it ended.");
                 Thread.currentThread().interrupt(); // the next write must not block
                 return JobRuns.ended(run, JobRun.Outcome.LEFT, Duration.ZERO);
             }

@@ -189,8 +189,8 @@ final class QueueBacklog {
                     .failed(
                             Code.SYSTEMERROR,
                             "The queue at " + layout.path() + " delivers no further items, because " + layout.items()
-                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of"
-                                    + " all consumers, and allow them to create " + layout.overflow());
+                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of all consumers,"
+                                    + " and allow them to create " + layout.overflow());
         }
         return MAX_HEAD_BYTES - headBytes;
     }

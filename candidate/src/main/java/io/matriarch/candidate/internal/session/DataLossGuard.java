@@ -80,10 +80,9 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
                     + ". Rejoining with lower fencing tokens; reset the highest token wherever tokens are checked");
         } else {
             loss = fact
-                    + ". Fencing tokens would fall, so this instance does not lead, lock or take items. Restore the"
-                    + " servers' data, or reset the highest token wherever tokens are checked and restart this"
-                    + " instance. With the option rejoinAfterDataLoss (--rejoin-after-data-loss for elect), it rejoins"
-                    + " by itself";
+                    + ". Fencing tokens would fall, so this instance does not lead, lock or take items. Restore the servers' data,"
+                    + " or reset the highest token wherever tokens are checked and restart this instance."
+                    + " With the option rejoinAfterDataLoss (--rejoin-after-data-loss for elect), it rejoins by itself";
             warnings.accept(loss); // candidacies report it to their own listeners when they stay out
         }
     }
@@ -125,9 +124,9 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
             connection.setAccessible(true);
             return ((ClientCnxn) connection.get(client)).getLastZxid();
         } catch (ReflectiveOperationException | RuntimeException e) {
-            keeper.warn("cannot check whether the servers have lost data, because the client's last zxid is not"
-                    + " accessible: "
-                    + e);
+            keeper.warn(
+                    "cannot check whether the servers have lost data, because the client's last zxid is not accessible: "
+                            + e);
             return 0;
         }
     }

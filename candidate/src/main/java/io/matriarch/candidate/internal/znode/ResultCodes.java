@@ -49,8 +49,8 @@ public final class ResultCodes {
     /** Describes an error for a message, including the code's name for searching. */
     public static String text(Code code) {
         if (code == LIST_TOO_LARGE) {
-            return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them"
-                    + " over several parents, or start this JVM with a larger -Djute.maxbuffer";
+            return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them over several parents,"
+                    + " or start this JVM with a larger -Djute.maxbuffer";
         }
         return switch (code) {
             case NOAUTH -> "no permission (NOAUTH)";
