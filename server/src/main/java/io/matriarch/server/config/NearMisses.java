@@ -57,7 +57,7 @@ final class NearMisses {
             Matcher glued = GLUED.matcher(line.key());
             boolean isGlued = line.value().isEmpty() && glued.matches();
             Key<?> meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
-            if (isLost(meant, isGlued ? glued.group(2) : line.value())) {
+            if (meant != null && isLost(meant, isGlued ? glued.group(2) : line.value())) {
                 refuse(line.problem(""), remedy(meant, false) + Syntax.remedyFor(line.key()));
             }
         }
@@ -76,7 +76,7 @@ final class NearMisses {
             return;
         }
         Key<?> meant = KeySpelling.ofProperty(name);
-        if (isLost(meant, value)) {
+        if (meant != null && isLost(meant, value)) {
             refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Syntax.remedyFor(name));
         }
         Key<?> inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
