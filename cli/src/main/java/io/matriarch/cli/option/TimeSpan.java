@@ -1,6 +1,6 @@
 package io.matriarch.cli.option;
 
-import io.matriarch.wire.DurationUnit;
+import io.matriarch.wire.text.DurationUnit;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;

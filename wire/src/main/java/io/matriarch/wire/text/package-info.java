@@ -1,4 +1,4 @@
-/** Text encodings that the server and the tools share: JSON strings, shell words, hexadecimal ids and sizes. */
+/** Text encodings that the server and the tools share: JSON strings, shell words, hexadecimal ids, sizes and durations. */
 @NullMarked
 package io.matriarch.wire.text;
 

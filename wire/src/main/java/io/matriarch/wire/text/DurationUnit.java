@@ -1,4 +1,4 @@
-package io.matriarch.wire;
+package io.matriarch.wire.text;
 
 import java.util.Locale;
 
