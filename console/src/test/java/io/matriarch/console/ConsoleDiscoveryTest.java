@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.discovery.ClassicEnsemble;
-import io.matriarch.console.znode.ZnodeJson;
 import io.matriarch.testkit.TestEnsemble;
+import io.matriarch.wire.text.Hex;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -137,7 +137,7 @@ class ConsoleDiscoveryTest {
                 client.exists("/", false);
                 JsonNode list = console.get("sessions");
                 assertThat(list.path("sessions").findValuesAsText("console")).containsExactly("false", "true");
-                assertThat(list.at("/sessions/0/session").asText()).isEqualTo(ZnodeJson.hex(client.getSessionId()));
+                assertThat(list.at("/sessions/0/session").asText()).isEqualTo(Hex.of(client.getSessionId()));
                 assertThat(list.path("consoleSessions").asInt()).isEqualTo(1);
             } finally {
                 client.close();

@@ -3,8 +3,8 @@ package io.matriarch.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.matriarch.console.znode.ZnodeJson;
 import io.matriarch.testkit.TestEnsemble;
+import io.matriarch.wire.text.Hex;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -44,7 +44,7 @@ class ConsolePrivacyTest {
         for (String path : List.of("/jobs", NESTED, "/secret/absent", "/absent/child")) {
             client.exists(path, true);
         }
-        session = "sessions?watches=true&find=" + ZnodeJson.hex(client.getSessionId());
+        session = "sessions?watches=true&find=" + Hex.of(client.getSessionId());
     }
 
     @AfterAll

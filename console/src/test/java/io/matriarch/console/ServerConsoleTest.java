@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.console.znode.ZnodeJson;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
+import io.matriarch.wire.text.Hex;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
@@ -114,7 +114,7 @@ class ServerConsoleTest {
         Id ann = new Id("digest", DigestAuthenticationProvider.generateDigest("ann:secret"));
         List<ACL> hers = new ArrayList<>(List.of(new ACL(Perms.ALL, ann)));
         client.create("/a/hers", new byte[0], hers, CreateMode.PERSISTENT);
-        String from = ZnodeJson.hex(write("/b", 130));
+        String from = Hex.of(write("/b", 130));
         client.addAuthInfo("digest", "ann:secret".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         client.setData("/a/hers", new byte[1], -1);
         client.delete("/a/hers", -1);
@@ -237,7 +237,7 @@ class ServerConsoleTest {
     }
 
     private HttpResponse<String> pastData(String path, long zxid) throws Exception {
-        return ask("GET", "history/data?path=" + path + "&zxid=" + ZnodeJson.hex(zxid));
+        return ask("GET", "history/data?path=" + path + "&zxid=" + Hex.of(zxid));
     }
 
     @Test
@@ -291,11 +291,11 @@ class ServerConsoleTest {
                 logs.get(logs.size() - 1).getFileName().toString().substring(4), 16);
         HttpResponse<String> refused = ask("GET", "events?path=/a&from=0x2");
         assertThat(refused.statusCode()).isEqualTo(410);
-        assertThat(refused.body()).contains("TOO_OLD", "after " + ZnodeJson.hex(first - 1));
+        assertThat(refused.body()).contains("TOO_OLD", "after " + Hex.of(first - 1));
         try (EventStreamClient back = listen("path=/a", "Last-Event-ID: 0x2-0\r\n")) {
             assertThat(back.next()).contains("event: begin");
-            assertThat(back.next()).contains("event: gap", ZnodeJson.hex(first - 1));
-            assertThat(back.next()).contains("event: changed", ZnodeJson.hex(first));
+            assertThat(back.next()).contains("event: gap", Hex.of(first - 1));
+            assertThat(back.next()).contains("event: changed", Hex.of(first));
         }
     }
 
@@ -435,7 +435,7 @@ class ServerConsoleTest {
     void aDamagedLogGetsAGap_andTheStreamContinues(int damaged) throws Exception {
         start(1);
         create("/a");
-        String from = ZnodeJson.hex(client.exists("/a", false).getCzxid());
+        String from = Hex.of(client.exists("/a", false).getCzxid());
         for (int i = 0; i < 200; i++) {
             create("/a/" + i + "-");
         }
@@ -526,16 +526,15 @@ class ServerConsoleTest {
         try {
             near.create("/near", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             near.exists("/watched", true);
-            JsonNode told =
-                    mapper.readTree(ask("GET", "sessions?watches=true&find=" + ZnodeJson.hex(near.getSessionId()))
-                            .body());
+            JsonNode told = mapper.readTree(ask("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
+                    .body());
             assertThat(told.path("mayEnd").asBoolean()).isTrue();
             assertThat(told.at("/sessions/0/ephemerals/0").asText())
                     .as(told.toString())
                     .isEqualTo("/near");
             assertThat(told.at("/sessions/0/watches/0").asText()).isEqualTo("/watched");
             other.create("/its", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            String session = ZnodeJson.hex(other.getSessionId());
+            String session = Hex.of(other.getSessionId());
             assertThat(ask("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);
             assertThat(ask("DELETE", "sessions?session=" + session).statusCode())
                     .isEqualTo(200);
@@ -557,7 +556,7 @@ class ServerConsoleTest {
         client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
         client.create("/locks", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         client.create("/locks/one", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
-        assertThat(ask("DELETE", "sessions?session=" + ZnodeJson.hex(client.getSessionId()))
+        assertThat(ask("DELETE", "sessions?session=" + Hex.of(client.getSessionId()))
                         .statusCode())
                 .isEqualTo(403);
     }

@@ -1,5 +1,6 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.client.PartialListing;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ public record ChildPage(List<String> names, int total) {
                 }
             }
             for (String name : names) {
-                String path = pathOf(paths.get(i), name);
+                String path = ZnodePath.childOf(paths.get(i), name);
                 chars += path.length();
                 if (chars > maxChars) {
                     return Optional.empty();
@@ -71,9 +72,5 @@ public record ChildPage(List<String> names, int total) {
 
     boolean isPartial() {
         return names.size() < total;
-    }
-
-    static String pathOf(String parent, String name) {
-        return parent.equals("/") ? "/" + name : parent + "/" + name;
     }
 }

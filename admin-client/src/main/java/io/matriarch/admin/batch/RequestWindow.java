@@ -1,5 +1,6 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -42,7 +43,7 @@ final class RequestWindow {
 
         /** The last name of the path. */
         String name() {
-            return path.substring(path.lastIndexOf('/') + 1);
+            return ZnodePath.nameOf(path);
         }
 
         Code code() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -104,7 +105,7 @@ public final class SubtreeDeletion {
             Level level = levels.element();
             path = path.substring(0, level.pathLength);
             if (!level.branches.isEmpty()) {
-                path = ChildPage.pathOf(path, level.branches.remove());
+                path = ZnodePath.childOf(path, level.branches.remove());
                 levels.push(new Level(path.length()));
                 list(path, levels.element());
             } else if (level.hasUnlistedChildren) {
@@ -126,7 +127,7 @@ public final class SubtreeDeletion {
         level.hasUnlistedChildren = page.isPartial();
         level.isWide |= page.isPartial() || page.total() > WIDE_CHILDREN;
         List<String> names = level.isWide ? deleteInBatches(parent, page.names()) : page.names();
-        RequestWindow.forEach(names, maxRequests, name -> window.stat(ChildPage.pathOf(parent, name)), child -> {
+        RequestWindow.forEach(names, maxRequests, name -> window.stat(ZnodePath.childOf(parent, name)), child -> {
             if (child.code() == Code.NONODE) {
                 return;
             }
@@ -145,7 +146,7 @@ public final class SubtreeDeletion {
         for (int next = 0; next < names.size(); ) {
             List<Op> ops = new ArrayList<>();
             for (long bytes = 0; next < names.size() && ops.size() < maxRequests; next++) {
-                String path = ChildPage.pathOf(parent, names.get(next));
+                String path = ZnodePath.childOf(parent, names.get(next));
                 bytes += BYTES_PER_PATH + path.length();
                 if (bytes > MAX_MULTI_BYTES && !ops.isEmpty()) {
                     break;

@@ -1,5 +1,6 @@
 package io.matriarch.admin.batch;
 
+import io.matriarch.wire.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -84,7 +85,7 @@ public final class SubtreeSizes {
                 }
             } else {
                 levels.push(level.branches.remove());
-                path = ChildPage.pathOf(path, levels.element().name);
+                path = ZnodePath.childOf(path, levels.element().name);
                 list(path, levels.element());
             }
         }
@@ -112,7 +113,7 @@ public final class SubtreeSizes {
         RequestWindow.forEach(
                 page.names(),
                 RequestWindow.DEFAULT_REQUESTS,
-                name -> window.stat(ChildPage.pathOf(parent, name)),
+                name -> window.stat(ZnodePath.childOf(parent, name)),
                 response -> {
                     progress.accept(++visited);
                     if (response.code() == Code.NONODE) {

@@ -7,6 +7,7 @@ import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.storage.FileSystem;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -65,8 +66,7 @@ public final class AdminClient {
     /** Reads one page of the session record. Unlike the commands of a restore, it accepts any scheme and uses the JVM's proxy settings. */
     Reply sessionRecord(long from) throws IOException {
         HttpURLConnection connection = configured(
-                (HttpURLConnection)
-                        url("session_record?from=0x" + Long.toHexString(from)).openConnection(),
+                (HttpURLConnection) url("session_record?from=" + Hex.of(from)).openConnection(),
                 network.timeoutMillis());
         Credentials credentials = network.access().adminCredentials();
         if (credentials != null) {

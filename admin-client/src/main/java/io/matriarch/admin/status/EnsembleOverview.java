@@ -14,6 +14,7 @@ import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -167,7 +168,7 @@ public final class EnsembleOverview {
         seats(root.putObject("seats"), now);
         Configuration members = ensemble.configuration();
         QuorumGroups groups = members == null ? null : members.groups();
-        root.put("version", members == null ? null : "0x" + Long.toHexString(members.version()));
+        root.put("version", members == null ? null : Hex.of(members.version()));
         root.put("rule", groups == null ? "majority" : "groups");
         root.put("hasQuorum", isLed());
         root.put("notAskedCount", ensemble.unaskedCount());

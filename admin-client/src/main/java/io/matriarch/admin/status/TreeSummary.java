@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.discovery.TreeUsage;
+import io.matriarch.wire.text.Sizes;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;
@@ -65,6 +66,6 @@ public record TreeSummary(
 
     /** Rounds as the server's warnings do. */
     private static String format(long bytes) {
-        return bytes >= (10L << 20) ? (bytes >> 20) + " MB" : bytes >= 1024 ? (bytes >> 10) + " KB" : bytes + " B";
+        return bytes >= 1024 ? Sizes.memory(bytes) : bytes + " B";
     }
 }

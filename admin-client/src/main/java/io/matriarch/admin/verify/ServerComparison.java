@@ -10,11 +10,13 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Stat;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
+import io.matriarch.wire.text.Escapes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,7 +170,7 @@ public final class ServerComparison {
             // The list exceeds the server's memory limit. The Stat has already shown any additional child.
             descend(probe.path, expected, List.of());
         } else if (reply.err() != ErrorCode.OK) {
-            throw new CannotVerifyException(session.server() + " failed a read of " + ValueFormat.text(probe.path)
+            throw new CannotVerifyException(session.server() + " failed a read of " + Escapes.printable(probe.path)
                     + " with " + ErrorCode.name(reply.err()));
         } else if (reply.body() instanceof Response.Data data) {
             compareData(probe.path, expected, data.data(), data.stat());
@@ -229,9 +231,8 @@ public final class ServerComparison {
     }
 
     private void descend(String path, @Nullable Znode expected, List<String> names) {
-        String prefix = path.equals("/") ? "/" : path + "/";
         names.stream()
-                .map(name -> prefix + name)
+                .map(name -> ZnodePath.childOf(path, name))
                 .filter(child -> tree().find(child) == null)
                 .forEach(this::probe);
         if (expected != null) {
@@ -239,7 +240,9 @@ public final class ServerComparison {
             try (TreeView view = tree().view()) {
                 view.below(expected, false).forEachRemaining(known::add);
             }
-            children.push(known.stream().map(child -> prefix + child.name()).iterator());
+            children.push(known.stream()
+                    .map(child -> ZnodePath.childOf(path, child.name()))
+                    .iterator());
         }
     }
 

@@ -3,6 +3,8 @@ package io.matriarch.admin.verify;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Stat;
+import io.matriarch.wire.text.Escapes;
+import io.matriarch.wire.text.Hex;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Formats values on one line, without control characters that a terminal would interpret. */
 public final class ValueFormat {
     private static final int MAX_DATA_BYTES = 60;
-    private static final int LAST_ASCII = 0x7E;
 
     private ValueFormat() {}
 
@@ -41,10 +42,11 @@ public final class ValueFormat {
 
     /** Formats all fields of a Stat. */
     static String stat(Stat stat) {
-        return "czxid " + hex(stat.czxid()) + " mzxid " + hex(stat.mzxid()) + " pzxid " + hex(stat.pzxid()) + " ctime "
+        return "czxid " + Hex.of(stat.czxid()) + " mzxid " + Hex.of(stat.mzxid()) + " pzxid " + Hex.of(stat.pzxid())
+                + " ctime "
                 + stat.ctime() + " mtime " + stat.mtime() + " version " + stat.version() + " cversion "
                 + stat.cversion()
-                + " aversion " + stat.aversion() + " owner " + hex(stat.ephemeralOwner()) + " length "
+                + " aversion " + stat.aversion() + " owner " + Hex.of(stat.ephemeralOwner()) + " length "
                 + stat.dataLength() + " children " + stat.numChildren();
     }
 
@@ -54,24 +56,7 @@ public final class ValueFormat {
                 ? "no ACL"
                 : acl.stream()
                         .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":" + entry.perms())
-                        .map(ValueFormat::text)
+                        .map(Escapes::printable)
                         .collect(Collectors.joining(", ", "[", "]"));
-    }
-
-    /** Escapes the control characters in {@code text}. */
-    public static String text(String text) {
-        StringBuilder line = new StringBuilder(text.length());
-        text.chars().forEach(c -> {
-            if (c > LAST_ASCII ? Character.isISOControl(c) : c < ' ') {
-                line.append(String.format("\\u%04x", c));
-            } else {
-                line.append((char) c);
-            }
-        });
-        return line.toString();
-    }
-
-    public static String hex(long value) {
-        return "0x" + Long.toHexString(value);
     }
 }

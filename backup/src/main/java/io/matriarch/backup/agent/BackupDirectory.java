@@ -1,11 +1,11 @@
 package io.matriarch.backup.agent;
 
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.backup.archive.BackupManifest;
 import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.TolerantFileSystem;
+import io.matriarch.wire.text.ShellWords;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

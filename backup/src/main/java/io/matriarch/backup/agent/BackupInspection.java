@@ -1,6 +1,5 @@
 package io.matriarch.backup.agent;
 
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.BackupFiles;
 import io.matriarch.backup.archive.BackupManifest;
@@ -13,6 +12,7 @@ import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.ShellWords;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
 import java.util.Collections;
@@ -131,7 +132,7 @@ public final class DeletionFinder {
                 && series.path != null
                 && create.detail() != ZnodeChange.Detail.EPHEMERAL
                 && (ZnodeChange.isWithin(create.path(), series.path)
-                        || ZnodePaths.parent(create.path()).equals(ZnodePaths.parent(series.path)));
+                        || ZnodePath.parentOrRoot(create.path()).equals(ZnodePath.parentOrRoot(series.path)));
     }
 
     private static boolean hasPaused(Series series, TxnHeader now) {

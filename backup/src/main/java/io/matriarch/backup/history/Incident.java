@@ -1,7 +1,7 @@
 package io.matriarch.backup.history;
 
-import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.TxnHeader;
 
@@ -39,7 +39,7 @@ public record Incident(Kind kind, String path, TxnHeader first, Zxid last, long 
     static String commonAncestor(String one, String other) {
         String ancestor = one;
         while (!ZnodeChange.isWithin(other, ancestor)) {
-            ancestor = ZnodePaths.parent(ancestor);
+            ancestor = ZnodePath.parentOrRoot(ancestor);
         }
         return ancestor;
     }

@@ -1,10 +1,10 @@
 package io.matriarch.backup.history;
 
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

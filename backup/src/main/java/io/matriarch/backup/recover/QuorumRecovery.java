@@ -1,6 +1,5 @@
 package io.matriarch.backup.recover;
 
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.FreshEpoch;
 import io.matriarch.backup.archive.RestorableRange;
@@ -10,6 +9,7 @@ import io.matriarch.server.DirectoryLocks;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.WriterMark;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.txn.CreateTtlTxn;
 import io.matriarch.wire.txn.CreateTxn;
 import io.matriarch.wire.txn.DeleteTxn;
@@ -65,7 +66,7 @@ final class EarlierRuns {
                         keyOf(path, data == null ? null : Bytes.wrap(data)), key -> new TreeSet<>());
                 same.add(path);
                 peers.put(path, same);
-                parents.add(ZnodePaths.parent(path));
+                parents.add(ZnodePath.parentOrRoot(path));
             }
         }
     }
@@ -101,7 +102,7 @@ final class EarlierRuns {
         existing.remove(path);
         if (inPlace.remove(path)) {
             delivered.add(path);
-            taken.computeIfAbsent(List.of(ZnodePaths.parent(path), session), key -> new ArrayList<>())
+            taken.computeIfAbsent(List.of(ZnodePath.parentOrRoot(path), session), key -> new ArrayList<>())
                     .add(path);
         }
         // A session that deletes the parent too is not a consumer: the accident has happened again.
@@ -113,7 +114,7 @@ final class EarlierRuns {
 
     private void created(TxnHeader header, String path, @Nullable Bytes data, int parentCounter) {
         long number = ZnodePaths.sequenceOf(path);
-        if (number < 0 || !parents.contains(ZnodePaths.parent(path))) {
+        if (number < 0 || !parents.contains(ZnodePath.parentOrRoot(path))) {
             return;
         }
         if (!restoring.contains(header.clientId())) {

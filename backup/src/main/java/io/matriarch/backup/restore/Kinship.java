@@ -11,6 +11,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.Comparator;
@@ -71,7 +72,7 @@ enum Kinship {
         }
         LiveZnode root = Objects.requireNonNullElse(live.tree().read(ZnodePaths.ROOT, true), LiveZnode.UNREADABLE);
         List<String> paths = root.children().stream()
-                .map(name -> ZnodePaths.child(ZnodePaths.ROOT, name))
+                .map(name -> ZnodePath.childOf(ZnodePaths.ROOT, name))
                 .filter(path -> !ZnodePaths.isReserved(path))
                 .toList();
         long savedMillis = newestMillis(saved);

@@ -4,8 +4,8 @@ import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.RestorableRange;
 import io.matriarch.backup.history.DeletionFinder;
 import io.matriarch.backup.subtree.PlanPolicy;
-import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.server.history.ZnodeChange;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.CreateContainerTxn;
 import io.matriarch.wire.txn.CreateTtlTxn;
@@ -75,7 +75,7 @@ final class LaterHistory implements PlanPolicy.Recreated {
     }
 
     private void created(String path, int parentCounter, long temporaryCzxid) {
-        String parent = ZnodePaths.parent(path);
+        String parent = ZnodePath.parentOrRoot(path);
         if (isRestored.test(parent)) {
             counters.accept(parent, parentCounter);
         }

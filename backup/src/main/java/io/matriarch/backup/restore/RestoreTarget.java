@@ -2,7 +2,7 @@ package io.matriarch.backup.restore;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.report.ShellWords;
+import io.matriarch.wire.text.ShellWords;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.matriarch.backup.restore;
 
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.backup.subtree.InterimAcls;
 import io.matriarch.backup.subtree.PlanExecutor;
 import io.matriarch.backup.subtree.PlanPolicy;
@@ -13,6 +12,8 @@ import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
+import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -75,7 +76,7 @@ final class SubtreeRestore {
      * @throws RestoreException if the restore is incomplete
      */
     void run(SubtreeSource source, Map<String, String> quotas) throws IOException, InterruptedException {
-        String parent = ZnodePaths.parent(source.at());
+        String parent = ZnodePath.parentOrRoot(source.at());
         if (live.tree().read(parent, false) == null) {
             throw new RestoreException("The parent " + parent + " of the target does not exist. Create it first.");
         }
@@ -143,7 +144,8 @@ final class SubtreeRestore {
         List<String> missing = new ArrayList<>();
         for (Map.Entry<String, String> quota : quotas.entrySet()) {
             if (live.tree().read(quota.getKey(), false) == null) {
-                missing.add(ZnodePaths.parent(quota.getKey()).substring(QUOTAS.length()) + ": " + quota.getValue());
+                missing.add(
+                        ZnodePath.parentOrRoot(quota.getKey()).substring(QUOTAS.length()) + ": " + quota.getValue());
             }
         }
         output.list("Warning: quotas are not restored. Set the missing ones with the shell's setquota", missing);
@@ -157,7 +159,7 @@ final class SubtreeRestore {
             String path = paths.removeFirst();
             Znode znode = tree.find(path);
             if (znode != null) {
-                znode.childNames().forEach(name -> paths.add(ZnodePaths.child(path, name)));
+                znode.childNames().forEach(name -> paths.add(ZnodePath.childOf(path, name)));
                 Bytes limits = znode.data();
                 if (znode.name().equals(LIMITS) && limits != null) {
                     quotas.put(path, limits.asUtf8().replaceAll("\\p{Cntrl}", "?"));

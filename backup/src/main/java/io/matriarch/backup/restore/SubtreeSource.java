@@ -1,6 +1,5 @@
 package io.matriarch.backup.restore;
 
-import io.matriarch.admin.report.ShellWords;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.subtree.PlanPolicy;
 import io.matriarch.backup.subtree.SourceZnode;
@@ -10,6 +9,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ record TreeZnode(Znode znode, List<Znode> below, Map<Znode, Long> laterSequences
     /** Returns the root of {@code tree}, from which only the ancestors of {@code path} lead to its subtree. */
     static TreeZnode leadingTo(DataTree tree, String path, Map<Znode, Long> laterSequences) {
         Deque<Znode> way = new ArrayDeque<>();
-        for (String step = path; !step.equals(ZnodePaths.ROOT); step = ZnodePaths.parent(step)) {
+        for (String step = path; !step.equals(ZnodePaths.ROOT); step = ZnodePath.parentOrRoot(step)) {
             way.push(Objects.requireNonNull(tree.find(step)));
         }
         return new TreeZnode(Objects.requireNonNull(tree.find(ZnodePaths.ROOT)), List.copyOf(way), laterSequences);

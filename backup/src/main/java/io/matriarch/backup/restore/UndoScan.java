@@ -8,6 +8,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.server.history.ZnodeChange.Operation;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
@@ -65,7 +66,7 @@ final class UndoScan implements Archive.Visitor {
     }
 
     private void append(String path, SparseTree.Content item) {
-        SparseTree.Node parent = found.at(ZnodePaths.parent(path));
+        SparseTree.Node parent = found.at(ZnodePath.parentOrRoot(path));
         long number = parent.nextSequence();
         found.at(ZnodePaths.prefixOf(path) + String.format(Locale.ROOT, "%010d", number))
                 .set(Role.RESTORED, item);
@@ -127,12 +128,12 @@ final class UndoScan implements Archive.Visitor {
         }
         node.raiseSequence(state.nextSequence());
         hasFound = true;
-        found.at(ZnodePaths.parent(path))
-                .raiseSequence(Objects.requireNonNull(before.find(ZnodePaths.parent(path)))
+        found.at(ZnodePath.parentOrRoot(path))
+                .raiseSequence(Objects.requireNonNull(before.find(ZnodePath.parentOrRoot(path)))
                         .createdChildren());
-        for (String above = ZnodePaths.parent(path);
+        for (String above = ZnodePath.parentOrRoot(path);
                 found.at(above).role() == Role.REQUIRED;
-                above = ZnodePaths.parent(above)) {
+                above = ZnodePath.parentOrRoot(above)) {
             TreeZnode ancestor = TreeZnode.of(Objects.requireNonNull(before.find(above)));
             found.at(above).set(Role.ANCESTOR, ancestor.content());
             found.at(above).raiseSequence(ancestor.nextSequence());

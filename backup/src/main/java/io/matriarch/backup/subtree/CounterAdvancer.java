@@ -2,6 +2,7 @@ package io.matriarch.backup.subtree;
 
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.SubtreePlan.Counter;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class CounterAdvancer {
         List<Counter> owners = new ArrayList<>();
         long bytes = 0;
         for (Counter counter : behind) {
-            String child = ZnodePaths.child(counter.path(), CHILD);
+            String child = ZnodePath.childOf(counter.path(), CHILD);
             int stepBytes = STEP_BYTES + 2 * child.getBytes(StandardCharsets.UTF_8).length;
             for (long step = counter.from();
                     step < counter.to()

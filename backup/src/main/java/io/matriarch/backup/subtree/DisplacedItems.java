@@ -2,6 +2,7 @@ package io.matriarch.backup.subtree;
 
 import io.matriarch.backup.subtree.PlanPolicy.Origin;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -91,11 +92,11 @@ final class DisplacedItems {
     Numbering numberingOf(String path) {
         return ZnodePaths.sequenceOf(path) < 0
                 ? Numbering.CHOSEN
-                : numberings.getOrDefault(ZnodePaths.parent(path), Numbering.CHOSEN);
+                : numberings.getOrDefault(ZnodePath.parentOrRoot(path), Numbering.CHOSEN);
     }
 
     void add(String path, SourceZnode saved) {
-        byParent.computeIfAbsent(ZnodePaths.parent(path), parent -> new ArrayList<>())
+        byParent.computeIfAbsent(ZnodePath.parentOrRoot(path), parent -> new ArrayList<>())
                 .add(Change.append(path, saved));
     }
 
@@ -137,7 +138,7 @@ final class DisplacedItems {
         List<String> paths =
                 Objects.requireNonNullElse(live.read(parent, true), LiveZnode.UNREADABLE).children().stream()
                         .filter(name -> ZnodePaths.sequenceOf(name) >= firstNew)
-                        .map(name -> ZnodePaths.child(parent, name))
+                        .map(name -> ZnodePath.childOf(parent, name))
                         .toList();
         Map<List<Object>, Deque<String>> siblings = new HashMap<>();
         for (int from = 0; from < paths.size(); from += LiveTree.WINDOW) {

@@ -4,6 +4,7 @@ import io.matriarch.admin.report.LimitHints;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.subtree.Change.Kind;
 import io.matriarch.backup.subtree.SubtreePlan.Counter;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,7 +114,7 @@ public final class PlanExecutor {
             List<Change> ready = new ArrayList<>();
             List<Change> later = new ArrayList<>();
             for (Change create : pending) {
-                boolean isDeferred = deferred.contains(ZnodePaths.parent(create.path()));
+                boolean isDeferred = deferred.contains(ZnodePath.parentOrRoot(create.path()));
                 (isDeferred ? later : ready).add(create);
                 if (isDeferred) {
                     deferred.add(create.path());
@@ -164,7 +165,7 @@ public final class PlanExecutor {
     }
 
     private boolean hasParent(Change change) {
-        boolean isOrphan = change.kind() == Kind.CREATE && missing.contains(ZnodePaths.parent(change.path()));
+        boolean isOrphan = change.kind() == Kind.CREATE && missing.contains(ZnodePath.parentOrRoot(change.path()));
         if (isOrphan) {
             missing.add(change.path());
         }
@@ -360,7 +361,7 @@ public final class PlanExecutor {
             // A client uses the container again. It has no content that the servers could delete.
             return;
         } else if (code == Code.NODEEXISTS
-                && plan.queues.contains(ZnodePaths.parent(change.path()))
+                && plan.queues.contains(ZnodePath.parentOrRoot(change.path()))
                 && change.kind() == Kind.CREATE
                 && DisplacedItems.isItem(change.znode())
                 && change.interimAcl() == null) {
@@ -426,7 +427,8 @@ public final class PlanExecutor {
         if (isMissing) {
             missing.add(change.path());
         }
-        unfinished.add(isMissing || change.kind() == Kind.APPEND ? ZnodePaths.parent(change.path()) : change.path());
+        unfinished.add(
+                isMissing || change.kind() == Kind.APPEND ? ZnodePath.parentOrRoot(change.path()) : change.path());
         boolean hasChildren = isMissing && !change.znode().children().isEmpty();
         problems.add(new Problem(change.path() + (hasChildren ? " and its descendants" : ""), code, reason));
     }

@@ -1,6 +1,7 @@
 package io.matriarch.backup.subtree;
 
 import io.matriarch.backup.subtree.SourceZnode.Role;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -126,12 +127,12 @@ public final class SparseTree {
     public Node at(String path) {
         Deque<String> missing = new ArrayDeque<>();
         String known = path;
-        for (; !nodes.containsKey(known); known = ZnodePaths.parent(known)) {
+        for (; !nodes.containsKey(known); known = ZnodePath.parentOrRoot(known)) {
             missing.push(known);
         }
         Node node = Objects.requireNonNull(nodes.get(known));
         for (String added : missing) {
-            Node child = new Node(ZnodePaths.name(added));
+            Node child = new Node(ZnodePath.nameOf(added));
             node.children = node.children.isEmpty() ? new ArrayList<>() : node.children;
             node.children.add(child);
             nodes.put(added, child);

@@ -9,6 +9,7 @@ import io.matriarch.backup.subtree.PlanPolicy.Lifetime;
 import io.matriarch.backup.subtree.SourceZnode.Role;
 import io.matriarch.backup.subtree.SubtreePlan.Counter;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -116,11 +117,11 @@ public final class SubtreePlanner {
         }
         Set<String> extra = new TreeSet<>(now.children());
         for (Pair child : children(path, saved)) {
-            extra.remove(ZnodePaths.name(child.path()));
+            extra.remove(ZnodePath.nameOf(child.path()));
             waiting.add(child);
         }
         extra.stream()
-                .map(name -> ZnodePaths.child(path, name))
+                .map(name -> ZnodePath.childOf(path, name))
                 .filter(child -> !ZnodePaths.isReserved(child))
                 .forEach(child -> waiting.add(new Pair(child, null)));
         if (stat != null
@@ -280,16 +281,18 @@ public final class SubtreePlanner {
             keepAncestors(path);
         } else if (save(path, now, now.acl())) {
             plan.deletes.add(Change.of(Kind.DELETE, path, null, stat));
-            now.children().stream().sorted().forEach(name -> waiting.add(new Pair(ZnodePaths.child(path, name), null)));
+            now.children().stream()
+                    .sorted()
+                    .forEach(name -> waiting.add(new Pair(ZnodePath.childOf(path, name), null)));
         } else {
             keepAncestors(path);
         }
     }
 
     private void keepAncestors(String path) {
-        String ancestor = ZnodePaths.parent(path);
+        String ancestor = ZnodePath.parentOrRoot(path);
         while (needed.add(ancestor)) {
-            ancestor = ZnodePaths.parent(ancestor);
+            ancestor = ZnodePath.parentOrRoot(ancestor);
         }
     }
 
@@ -304,7 +307,7 @@ public final class SubtreePlanner {
                 throw new SubtreeException(
                         Code.NONODE,
                         "Node does not exist: " + pair.path() + "; create it before "
-                                + ZnodePaths.child(
+                                + ZnodePath.childOf(
                                         pair.path(), saved.children().get(0).name()));
             }
             List<Pair> children = children(pair.path(), saved);
@@ -344,7 +347,7 @@ public final class SubtreePlanner {
     private void planCountersOfExisting() {
         Map<String, Long> added = new HashMap<>();
         for (Change create : plan.creates) {
-            String parent = ZnodePaths.parent(create.path());
+            String parent = ZnodePath.parentOrRoot(create.path());
             if (lags.containsKey(parent)) {
                 added.merge(parent, 1L, Long::sum);
             }
@@ -399,7 +402,7 @@ public final class SubtreePlanner {
         }
         List<Pair> children = new ArrayList<>();
         for (SourceZnode child : saved.children()) {
-            String to = ZnodePaths.child(path, child.name());
+            String to = ZnodePath.childOf(path, child.name());
             if (child.role() == Role.EPHEMERAL) {
                 plan.ephemerals++;
             } else if (child.role() == Role.DELIVERED) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.matriarch.wire.Permission;
 import java.io.CharConversionException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -257,10 +258,10 @@ public final class SubtreeReader implements Closeable {
             if (scheme == null || scheme.isEmpty() || id == null || perms == null) {
                 throw invalid(expected);
             }
-            if (!perms.chars().allMatch(letter -> Permissions.LETTERS.indexOf(letter) >= 0)) {
-                throw invalid("invalid perms \"" + perms + "\": expected letters from " + Permissions.LETTERS);
+            if (!perms.chars().allMatch(letter -> Permission.LETTERS.indexOf(letter) >= 0)) {
+                throw invalid("invalid perms \"" + perms + "\": expected letters from " + Permission.LETTERS);
             }
-            acl.add(new ACL(Permissions.bits(perms), new Id(scheme, id)));
+            acl.add(new ACL(Permission.bits(perms), new Id(scheme, id)));
         }
         if (!json.hasToken(JsonToken.END_ARRAY)) {
             throw invalid(expected);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.TolerantFileSystem;
+import io.matriarch.wire.Permission;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +70,7 @@ public final class SubtreeWriter implements Closeable {
             json.writeStartObject();
             json.writeStringField("scheme", entry.getId().getScheme());
             json.writeStringField("id", entry.getId().getId());
-            json.writeStringField("perms", Permissions.letters(entry.getPerms()));
+            json.writeStringField("perms", Permission.letters(entry.getPerms()));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,7 @@
 package io.matriarch.backup.subtree;
 
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,10 +42,10 @@ final class TightQuotas {
                 String path = found.getKey();
                 found.getValue().children().stream()
                         .filter(name -> !name.equals(USAGE))
-                        .forEach(name -> paths.add(ZnodePaths.child(path, name)));
-                if (ZnodePaths.name(path).equals(LIMITS)
-                        && isTight(live, ZnodePaths.parent(path), found.getValue(), count, bytes)) {
-                    roots.add(ZnodePaths.parent(path).substring(QUOTAS.length()));
+                        .forEach(name -> paths.add(ZnodePath.childOf(path, name)));
+                if (ZnodePath.nameOf(path).equals(LIMITS)
+                        && isTight(live, ZnodePath.parentOrRoot(path), found.getValue(), count, bytes)) {
+                    roots.add(ZnodePath.parentOrRoot(path).substring(QUOTAS.length()));
                 }
             }
         }
@@ -58,7 +59,7 @@ final class TightQuotas {
             return false;
         }
         LiveZnode usage =
-                Objects.requireNonNullElse(live.read(ZnodePaths.child(quota, USAGE), false), LiveZnode.UNREADABLE);
+                Objects.requireNonNullElse(live.read(ZnodePath.childOf(quota, USAGE), false), LiveZnode.UNREADABLE);
         return (maxCount >= 0 && field(usage, "count") + count > maxCount)
                 || (maxBytes >= 0 && field(usage, "bytes") + bytes > maxBytes);
     }

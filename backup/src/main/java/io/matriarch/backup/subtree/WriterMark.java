@@ -1,5 +1,6 @@
 package io.matriarch.backup.subtree;
 
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.txn.CheckTxn;
 import io.matriarch.wire.txn.MultiTxn;
 import io.matriarch.wire.txn.TxnBody;
@@ -43,7 +44,7 @@ public final class WriterMark {
             return;
         }
         // A check needs the READ permission, and the parent may not exist yet.
-        for (String path : List.of(ZnodePaths.ROOT, ZnodePaths.parent(change.path()))) {
+        for (String path : List.of(ZnodePaths.ROOT, ZnodePath.parentOrRoot(change.path()))) {
             if (send(client, path)) {
                 break;
             }

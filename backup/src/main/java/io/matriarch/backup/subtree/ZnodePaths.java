@@ -2,7 +2,7 @@ package io.matriarch.backup.subtree;
 
 import org.jspecify.annotations.Nullable;
 
-/** Operations on valid absolute znode paths. */
+/** Chroots, reserved paths and sequence numbers in valid absolute znode paths. */
 public final class ZnodePaths {
     public static final String ROOT = "/";
     public static final String RESERVED = "/zookeeper";
@@ -10,18 +10,6 @@ public final class ZnodePaths {
     private static final int SEQUENCE_DIGITS = 10;
 
     private ZnodePaths() {}
-
-    public static String child(String parent, String name) {
-        return parent.equals(ROOT) ? ROOT + name : parent + "/" + name;
-    }
-
-    public static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
-    }
-
-    public static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
 
     /** Returns {@code path} below {@code chroot}, which is null for none. */
     public static String below(@Nullable String chroot, String path) {

@@ -4,6 +4,7 @@ import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class MigrationSteps {
     MigrationSteps(Adoption adoption, ServerConfig config) {
         this.adoption = adoption;
         this.config = config;
-        this.zooCfg = quoted(adoption.installation().zooCfg().toString());
+        this.zooCfg = ShellWords.quoted(adoption.installation().zooCfg().toString());
         this.isAlone = config.isStandalone();
     }
 
@@ -94,7 +95,7 @@ final class MigrationSteps {
         return new Step(
                 what + ". Run this where the server's keys and passwords are readable"
                         + (flags.contains("=***") ? ", replacing *** with the real values." : "."),
-                (flags.isEmpty() ? "" : "JVMFLAGS=" + quoted(flags) + " ") + command + " --config " + zooCfg
+                (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + command + " --config " + zooCfg
                         + (namesAllClientPorts() ? "" : " --servers HOST:PORT,..."));
     }
 
@@ -141,7 +142,7 @@ final class MigrationSteps {
             // Disable the service so that a reboot does not start ZooKeeper, unless the same unit will start Matriarch.
             return "systemctl " + (changesUnit() ? "stop " : "disable --now ") + service;
         } else if (script != null) {
-            return quoted(script.toString()) + " --config " + configDirectory() + " stop";
+            return ShellWords.quoted(script.toString()) + " --config " + configDirectory() + " stop";
         }
         return running == null ? null : "kill " + running.pid();
     }
@@ -158,7 +159,7 @@ final class MigrationSteps {
         } else if (service != null) {
             command = "systemctl enable --now " + service;
         } else if (script != null) {
-            command = quoted(script.toString()) + " --config " + configDirectory() + " start";
+            command = ShellWords.quoted(script.toString()) + " --config " + configDirectory() + " start";
         }
         return new Step("Start ZooKeeper on the same files, as before.", command);
     }
@@ -186,7 +187,7 @@ final class MigrationSteps {
         List<String> flags = adoption.flags();
         boolean hasSecrets = flags.stream().anyMatch(flag -> flag.endsWith("=***"));
         String user = adoption.user();
-        String variables = flags.isEmpty() ? "" : "JVMFLAGS=" + quoted(String.join(" ", flags)) + " ";
+        String variables = flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(String.join(" ", flags)) + " ";
         return new Step(
                 "Start Matriarch on the same files" + (user.isEmpty() ? "" : ", as user " + user)
                         + (hasSecrets ? ", replacing *** with the real values" : "") + ".",
@@ -200,9 +201,11 @@ final class MigrationSteps {
         boolean isNamed = verb.equals("start") && !directory.isEmpty() && !directory.contains("$");
         return (!isNamed
                         ? ""
-                        : "ZOO_LOG_DIR=" + quoted(Path.of(directory).normalize().toString()) + " ")
-                + quoted(script.toString()) + " --config " + configDirectory() + " " + verb
-                + (name.equals("zoo.cfg") ? "" : " " + quoted(name));
+                        : "ZOO_LOG_DIR="
+                                + ShellWords.quoted(
+                                        Path.of(directory).normalize().toString()) + " ")
+                + ShellWords.quoted(script.toString()) + " --config " + configDirectory() + " " + verb
+                + (name.equals("zoo.cfg") ? "" : " " + ShellWords.quoted(name));
     }
 
     private Step stopMatriarch() {
@@ -229,12 +232,7 @@ final class MigrationSteps {
     }
 
     private String configDirectory() {
-        return quoted(
+        return ShellWords.quoted(
                 String.valueOf(adoption.installation().zooCfg().toAbsolutePath().getParent()));
-    }
-
-    /** Quotes {@code word} for the shell if necessary. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./:=,+@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

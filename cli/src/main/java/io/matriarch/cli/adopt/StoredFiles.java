@@ -4,11 +4,11 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StoredFile;
+import io.matriarch.wire.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The number and total size of a server's data files.
@@ -18,7 +18,6 @@ import java.util.Locale;
  * @param sizeBytes the sum of the file sizes, including space preallocated in logs
  */
 record StoredFiles(int snapshots, int logs, long sizeBytes) {
-    private static final int KILO = 1024;
 
     static StoredFiles of(ServerConfig config) {
         FileSystem files = new RealFileSystem();
@@ -57,13 +56,6 @@ record StoredFiles(int snapshots, int logs, long sizeBytes) {
     }
 
     private static String readable(long bytes) {
-        double amount = bytes;
-        String[] units = {"bytes", "KiB", "MiB", "GiB", "TiB"};
-        int unit = 0;
-        while (amount >= KILO && unit < units.length - 1) {
-            amount /= KILO;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", amount, units[unit]);
+        return Sizes.scaled((double) bytes, "bytes");
     }
 }

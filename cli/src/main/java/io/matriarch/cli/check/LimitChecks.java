@@ -10,6 +10,7 @@ import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.server.tls.HostnameForecast;
 import io.matriarch.storage.RealFileSystem;
+import io.matriarch.wire.text.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -156,8 +157,9 @@ final class LimitChecks {
         long limit = config.maxTxnBytes();
         boolean isCapped = config.juteMaxBuffer() > limit;
         String detail = isCapped
-                ? "Writes above " + ServerHeap.format(limit) + " fail, although jute.maxbuffer is larger. Split them."
-                : "limit " + ServerHeap.format(limit);
+                ? "Writes above " + Sizes.requiredMemory(limit)
+                        + " fail, although jute.maxbuffer is larger. Split them."
+                : "limit " + Sizes.requiredMemory(limit);
         return new LimitResult(isCapped ? Status.WARNING : Status.UNKNOWN, List.of(detail), null, limit);
     }
 

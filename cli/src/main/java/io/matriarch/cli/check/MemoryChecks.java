@@ -13,6 +13,7 @@ import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.ZnodeKeys;
+import io.matriarch.wire.text.Sizes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -84,7 +85,7 @@ final class MemoryChecks {
                 "the tree",
                 tree == null ? null : tree.heapBytes(),
                 each -> ledgerWithLoad(each).treeLimitBytes(),
-                ServerHeap::format,
+                Sizes::requiredMemory,
                 Status.PASSED,
                 "writes that grow the tree fail with BadArguments, and locks have only a small reserve");
     }
@@ -94,7 +95,7 @@ final class MemoryChecks {
                 tree == null ? "one listing" : tree.listing(),
                 tree == null ? null : tree.listingBytes(),
                 each -> ledgerOf(each).maxResponseBytes(),
-                ServerHeap::format,
+                Sizes::requiredMemory,
                 Status.PASSED,
                 "that request fails with BadArguments");
     }
@@ -141,7 +142,7 @@ final class MemoryChecks {
     }
 
     private String limitOf(Buffer buffer) {
-        return ServerHeap.format(ledgerWithLoad(budget).limitBytes(buffer));
+        return Sizes.requiredMemory(ledgerWithLoad(budget).limitBytes(buffer));
     }
 
     /** Compares the limit of an uploaded tree with the present tree, which is what a backup would contain. */
@@ -151,7 +152,7 @@ final class MemoryChecks {
                 "a backup of this tree",
                 tree == null ? null : treeBytes,
                 each -> AdminPort.restoreLimitBytes(each.heapBytes(), each.treeLimitBytes()),
-                ServerHeap::format,
+                Sizes::requiredMemory,
                 Status.UNKNOWN,
                 "the admin port rejects its restore"));
     }
@@ -183,7 +184,7 @@ final class MemoryChecks {
         while (heapBytes < MAX_SUGGESTED_BYTES && isNear(used, limitOf.applyAsLong(budgetOf(heapBytes)))) {
             heapBytes += HEAP_STEP_BYTES;
         }
-        String detail = usage + " with a heap of " + ServerHeap.format(budget.heapBytes()) + ". Above the limit, "
+        String detail = usage + " with a heap of " + Sizes.requiredMemory(budget.heapBytes()) + ". Above the limit, "
                 + consequence + ". Raise the heap to at least -Xmx" + (heapBytes >> 20) + "m.";
         return new LimitResult(used >= limit ? Status.EXCEEDED : Status.WARNING, List.of(detail), used, limit);
     }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.wire.text.Sizes;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,13 +40,8 @@ public record ServerHeap(long bytes, String source, long loadBytes) {
         return number > (Long.MAX_VALUE >> shift) || (number << shift) < MIN_BYTES ? 0 : number << shift;
     }
 
-    /** Formats a size in the units of the server's log. */
-    static String format(long bytes) {
-        return bytes >= (10L << 20) ? (bytes >> 20) + " MB" : ((bytes + 1023) >> 10) + " KB";
-    }
-
     @Override
     public String toString() {
-        return format(bytes) + " (" + source + ")";
+        return Sizes.requiredMemory(bytes) + " (" + source + ")";
     }
 }

@@ -7,6 +7,7 @@ import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.metrics.SequenceMonitor;
 import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.text.Hex;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +52,7 @@ record TreeFacts(
                     .mapToLong(node -> JuteWriter.sizeOf(node.path()))
                     .sum();
             if (bytes > listingBytes) {
-                listing = "getEphemerals of session 0x" + Long.toHexString(session);
+                listing = "getEphemerals of session " + Hex.of(session);
                 listingBytes = bytes;
             }
         }

@@ -1,6 +1,7 @@
 package io.matriarch.cli.demo;
 
 import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.wire.text.Hex;
 
 /** Formats candidate events as text. The caller prefixes the candidate's name. */
 final class CandidateEventText {
@@ -11,19 +12,19 @@ final class CandidateEventText {
 
     static String of(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Connected e) {
-            return "connected with session 0x" + Long.toHexString(e.sessionId());
+            return "connected with session " + Hex.of(e.sessionId());
         } else if (event instanceof CandidacyEvent.Entered e) {
             return "created " + shortened(e.path());
         } else if (event instanceof CandidacyEvent.Waiting e) {
             return "watches only " + shortened(e.predecessor());
         } else if (event instanceof CandidacyEvent.Leading e) {
-            return "LEADS; fencing token 0x" + Long.toHexString(e.leadership().fencingToken());
+            return "LEADS; fencing token " + Hex.of(e.leadership().fencingToken());
         } else if (event instanceof CandidacyEvent.SteppedDown e) {
             return "stepped down: " + e.reason();
         } else if (event instanceof CandidacyEvent.Disconnected) {
             return "lost its connection; the session is still valid";
         } else if (event instanceof CandidacyEvent.SessionLost e) {
-            return "lost its session 0x" + Long.toHexString(e.sessionId());
+            return "lost its session " + Hex.of(e.sessionId());
         } else if (event instanceof CandidacyEvent.Warning e) {
             return "reports a problem: " + e.message();
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.demo;
 
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ final class DemoClient implements AutoCloseable {
             found.put(path, stat);
         }
         for (String name : names) {
-            collect(path.equals("/") ? "/" + name : path + "/" + name, found);
+            collect(ZnodePath.childOf(path, name), found);
         }
     }
 

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 
@@ -85,6 +86,6 @@ final class JsonNarrator implements Narrator {
     }
 
     private static void inHexadecimal(ObjectNode holder, String field) {
-        holder.put(field, "0x" + Long.toHexString(holder.get(field).asLong()));
+        holder.put(field, Hex.of(holder.get(field).asLong()));
     }
 }

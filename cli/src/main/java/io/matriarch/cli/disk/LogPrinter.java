@@ -6,6 +6,7 @@ import io.matriarch.storage.LogScan;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
 import java.io.IOException;
@@ -178,7 +179,7 @@ final class LogPrinter implements LogScan.Visitor {
                 .json("offset", offset)
                 .bare("zxid", txn.header().zxid().toString())
                 .bare("time", Instant.ofEpochMilli(txn.header().timeMillis()).toString())
-                .named("session", Report.hex(txn.header().clientId()))
+                .named("session", Hex.of(txn.header().clientId()))
                 .named("cxid", txn.header().cxid());
         describe(line, operation);
         if (!operation.parts().isEmpty()) {
@@ -195,7 +196,7 @@ final class LogPrinter implements LogScan.Visitor {
         }
         TxnDigest digest = txn.digest();
         if (digest != null) {
-            line.named("digest", Report.hex(digest.value()));
+            line.named("digest", Hex.of(digest.value()));
             line.json("digestVersion", digest.version());
         }
         return line.shown("sizeBytes", sizeBytes, sizeBytes + " bytes at " + offset);

@@ -39,16 +39,6 @@ record Operation(
         @Nullable Bytes data,
         Map<String, Object> details,
         List<Operation> parts) {
-    /** The permission letters, in the order that zkCli prints them. */
-    private static final Map<Integer, String> LETTERS = new LinkedHashMap<>();
-
-    static {
-        LETTERS.put(Permission.CREATE, "c");
-        LETTERS.put(Permission.DELETE, "d");
-        LETTERS.put(Permission.READ, "r");
-        LETTERS.put(Permission.WRITE, "w");
-        LETTERS.put(Permission.ADMIN, "a");
-    }
 
     static Operation of(int type, TxnBody body) {
         String name = OpCode.name(type);
@@ -110,9 +100,7 @@ record Operation(
     }
 
     private static String text(Acl entry) {
-        StringBuilder granted = new StringBuilder();
-        LETTERS.forEach((bit, letter) -> granted.append((entry.perms() & bit) == 0 ? "" : letter));
-        return entry.id().scheme() + ":" + entry.id().id() + ":" + granted;
+        return entry.id().scheme() + ":" + entry.id().id() + ":" + Permission.letters(entry.perms());
     }
 
     private static Operation plain(String type, @Nullable String path, Map<String, Object> details) {

@@ -1,6 +1,7 @@
 package io.matriarch.cli.disk;
 
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.text.Escapes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * strings because many JSON parsers lack 64-bit integers.
  */
 final class PrintedLine {
-    private static final int MAX_CHAR_SHOWN_AS_IS = 0x7E;
 
     private final Map<String, Object> fields = new LinkedHashMap<>();
     private final StringBuilder text = new StringBuilder();
@@ -70,7 +70,7 @@ final class PrintedLine {
         if (isWhole && !data.isEmpty()) {
             String readable = readable(data);
             if (readable != null) {
-                shown("data", readable, "data \"" + printable(readable) + '"');
+                shown("data", readable, "data \"" + Escapes.printable(readable) + '"');
             } else {
                 String hex = HexFormat.of().formatHex(data.toByteArray());
                 shown("dataHex", hex, "data 0x" + hex);
@@ -99,7 +99,7 @@ final class PrintedLine {
         if (value instanceof List<?> list) {
             return String.join(",", list.stream().map(PrintedLine::textOf).toList());
         }
-        return printable(value.toString());
+        return Escapes.printable(value.toString());
     }
 
     private static @Nullable String readable(Bytes data) {
@@ -114,18 +114,5 @@ final class PrintedLine {
         } catch (CharacterCodingException notText) {
             return null;
         }
-    }
-
-    /** Escapes control characters, so that the text stays on one line and is safe for a terminal. */
-    static String printable(String text) {
-        StringBuilder line = new StringBuilder(text.length());
-        text.chars().forEach(c -> {
-            if (c > MAX_CHAR_SHOWN_AS_IS ? Character.isISOControl(c) : c < ' ') {
-                line.append(String.format("\\u%04x", c));
-            } else {
-                line.append((char) c);
-            }
-        });
-        return line.toString();
     }
 }

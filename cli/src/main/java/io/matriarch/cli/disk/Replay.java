@@ -8,6 +8,7 @@ import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -107,8 +108,8 @@ final class Replay {
     }
 
     private String describe(Located located) {
-        return "the record has digest " + Report.hex(located.what.logged()) + ", but replaying from " + base + " gives "
-                + Report.hex(located.what.digest());
+        return "the record has digest " + Hex.of(located.what.logged()) + ", but replaying from " + base + " gives "
+                + Hex.of(located.what.digest());
     }
 
     /** Starts from a tree that was just loaded from {@code snapshot}. */

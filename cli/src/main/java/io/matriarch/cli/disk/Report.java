@@ -60,8 +60,4 @@ final class Report {
     void flush() {
         out.flush();
     }
-
-    static String hex(long value) {
-        return "0x" + Long.toHexString(value);
-    }
 }

@@ -10,6 +10,7 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
 import java.time.Instant;
@@ -64,7 +65,7 @@ final class SnapshotPrinter {
         DataTree tree = loader.finish(file.zxidOrZero());
         long digest = tree.digest();
         String verdict = verdict(scan, tree, digest);
-        report.print(summary(scan).named("digest", Report.hex(digest)).bare("verdict", verdict));
+        report.print(summary(scan).named("digest", Hex.of(digest)).bare("verdict", verdict));
     }
 
     private void take(SnapshotPiece piece) {
@@ -74,7 +75,7 @@ final class SnapshotPrinter {
             aclCount = tables.aclCount();
             tables.sessions()
                     .forEach((id, timeout) -> print(new PrintedLine("session")
-                            .named("session", Report.hex(id))
+                            .named("session", Hex.of(id))
                             .named("timeoutMillis", timeout)));
         }
         if (piece instanceof SnapshotPiece.WithAcls part) {
@@ -103,15 +104,15 @@ final class SnapshotPrinter {
                 .bare("path", node.path().isEmpty() ? "/" : node.path())
                 .data(node.data(), appearance.isWithData())
                 .named("acl", node.aclId())
-                .named("czxid", Report.hex(node.czxid()))
-                .named("mzxid", Report.hex(node.mzxid()))
-                .named("pzxid", Report.hex(node.pzxid()))
+                .named("czxid", Hex.of(node.czxid()))
+                .named("mzxid", Hex.of(node.mzxid()))
+                .named("pzxid", Hex.of(node.pzxid()))
                 .named("ctime", Instant.ofEpochMilli(node.ctime()).toString())
                 .named("mtime", Instant.ofEpochMilli(node.mtime()).toString())
                 .named("version", node.version())
                 .named("cversion", node.cversion())
                 .named("aversion", node.aversion());
-        String owner = Report.hex(node.ephemeralOwner());
+        String owner = Hex.of(node.ephemeralOwner());
         return node.ephemeralOwner() == 0 ? line.json("owner", owner) : line.named("owner", owner);
     }
 
@@ -142,8 +143,8 @@ final class SnapshotPrinter {
                     file,
                     -1,
                     file.zxid(),
-                    "the trailer has digest " + Report.hex(scan.digest()) + ", but the znodes give "
-                            + Report.hex(digest)
+                    "the trailer has digest " + Hex.of(scan.digest()) + ", but the znodes give "
+                            + Hex.of(digest)
                             + ": this is normal for a snapshot that ZooKeeper took under load; verifying it"
                             + " requires the log after the snapshot, which was not found"));
         }

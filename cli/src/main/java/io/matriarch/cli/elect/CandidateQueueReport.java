@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Member;
+import io.matriarch.wire.ZnodePath;
+import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -62,8 +64,8 @@ final class CandidateQueueReport {
         Member leader = line.get(0);
         String data = CandidateDataText.text(leader.content(), DATA_WIDTH);
         out.println(TIME.format(now) + "  " + path + ": " + (data.isEmpty() ? name(leader) : data) + " leads");
-        out.println("  term " + leader.sequence() + ", fencing token " + leader.czxid() + ", session 0x"
-                + Long.toHexString(leader.sessionId()));
+        out.println("  term " + leader.sequence() + ", fencing token " + leader.czxid() + ", session "
+                + Hex.of(leader.sessionId()));
         out.println("  znode " + name(leader));
         Instant stands = Instant.ofEpochMilli(leader.createdMillis());
         out.println(
@@ -88,8 +90,7 @@ final class CandidateQueueReport {
     }
 
     private static String name(Member member) {
-        return CandidateDataText.text(
-                member.path().substring(member.path().lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8));
+        return CandidateDataText.text(ZnodePath.nameOf(member.path()).getBytes(StandardCharsets.UTF_8));
     }
 
     private static String span(Instant from, Instant to) {
@@ -128,7 +129,7 @@ final class CandidateQueueReport {
                     .put("znode", member.path())
                     .put("term", member.sequence())
                     .put("fencingToken", Long.toString(member.czxid()))
-                    .put("sessionId", "0x" + Long.toHexString(member.sessionId()))
+                    .put("sessionId", Hex.of(member.sessionId()))
                     .put(
                             "standsSince",
                             Instant.ofEpochMilli(member.createdMillis()).toString())

@@ -6,6 +6,7 @@ import io.matriarch.admin.load.Rates;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Table;
 import io.matriarch.server.internal.load.Usage.Measure;
+import io.matriarch.wire.text.Sizes;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,6 @@ import java.util.function.Function;
 
 /** Prints the rankings as tables. */
 final class TopText {
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB"};
 
     private TopText() {}
 
@@ -61,12 +61,6 @@ final class TopText {
     }
 
     private static String size(double bytes) {
-        int unit = 0;
-        double value = bytes;
-        while (value >= 1024 && unit < UNITS.length - 1) {
-            value /= 1024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
+        return Sizes.scaled(bytes, "B");
     }
 }

@@ -8,9 +8,10 @@ import io.matriarch.admin.verify.Difference;
 import io.matriarch.admin.verify.MemoryObserver;
 import io.matriarch.admin.verify.ServerComparison;
 import io.matriarch.admin.verify.ShadowTree;
-import io.matriarch.admin.verify.ValueFormat;
 import io.matriarch.admin.verify.Verification;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.wire.text.Escapes;
+import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -71,16 +72,13 @@ final class VerifyReport implements Verification.Listener {
         if (mismatch != null) {
             print(
                     "digest DIFFERS after %s: the leader reports %s, the observer computes %s; the znodes decide"
-                            .formatted(
-                                    mismatch.zxid(),
-                                    ValueFormat.hex(mismatch.leaders()),
-                                    ValueFormat.hex(mismatch.local())),
+                            .formatted(mismatch.zxid(), Hex.of(mismatch.leaders()), Hex.of(mismatch.local())),
                     fields(
                             "kind", "digest",
                             "equal", false,
                             "zxid", mismatch.zxid().toString(),
-                            "leaderDigest", ValueFormat.hex(mismatch.leaders()),
-                            "digest", ValueFormat.hex(mismatch.local())));
+                            "leaderDigest", Hex.of(mismatch.leaders()),
+                            "digest", Hex.of(mismatch.local())));
         } else if (shadow.lastEqual() != null) {
             String share =
                     shadow.matchedCount() == shadow.comparedCount() ? "each" : "%,d".formatted(shadow.matchedCount());
@@ -130,7 +128,7 @@ final class VerifyReport implements Verification.Listener {
         print(
                 "  %s  %s\n    at the leader  %s\n    here           %s"
                         .formatted(
-                                ValueFormat.text(difference.path()),
+                                Escapes.printable(difference.path()),
                                 difference.what(),
                                 difference.atLeader(),
                                 difference.atServer()),
@@ -164,7 +162,7 @@ final class VerifyReport implements Verification.Listener {
 
     private void result(String word, @Nullable Boolean isEqual, ShadowTree shadow) {
         String zxid = shadow.tree().lastApplied().toString();
-        String digest = ValueFormat.hex(shadow.tree().digest());
+        String digest = Hex.of(shadow.tree().digest());
         print(
                 "%s at zxid %s, %,d znodes, digest %s"
                         .formatted(word, zxid, shadow.tree().nodeCount(), digest),

@@ -11,6 +11,7 @@ import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.server.history.ZnodeChange.Operation;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -92,7 +93,7 @@ final class HistoryJson implements HistoryPrinter {
         ObjectNode node = object(type)
                 .put("time", time(header.timeMillis()))
                 .put("zxid", header.zxid().toString())
-                .put("session", header.clientId() == 0 ? null : "0x" + Long.toHexString(header.clientId()))
+                .put("session", header.clientId() == 0 ? null : Hex.of(header.clientId()))
                 .put("address", client == null ? null : client.address());
         if (client == null) {
             node.putNull("users");

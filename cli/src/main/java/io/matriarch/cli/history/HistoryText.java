@@ -9,6 +9,7 @@ import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.server.history.ZnodeChange.Operation;
 import io.matriarch.server.internal.log.LogText;
 import io.matriarch.wire.Acl;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -109,7 +110,7 @@ final class HistoryText implements HistoryPrinter {
         if (header.clientId() == 0) {
             return "the server";
         }
-        String session = "session 0x" + Long.toHexString(header.clientId());
+        String session = "session " + Hex.of(header.clientId());
         return client == null
                 ? session
                 : session + " from " + client.address()

@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.backup.subtree.Permissions;
+import io.matriarch.wire.Permission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,13 +28,13 @@ final class AclText {
                 && entry.find(end)
                 && entry.start() == end
                 && !MERGED_ENTRY.matcher(entry.group(2)).find()) {
-            acl.add(new ACL(Permissions.bits(entry.group(3)), new Id(entry.group(1), entry.group(2))));
+            acl.add(new ACL(Permission.bits(entry.group(3)), new Id(entry.group(1), entry.group(2))));
             end = entry.end();
         }
         if (acl.isEmpty() || end < text.length()) {
             throw ShellException.usage("'" + text.substring(end)
                     + "' is not a valid ACL; expected scheme:id:perms[,…] with perms from the letters "
-                    + Permissions.LETTERS
+                    + Permission.LETTERS
                     + ", such as world:anyone:r,auth::cdrwa");
         }
         return acl;
@@ -45,7 +45,7 @@ final class AclText {
         List<String> lines = new ArrayList<>();
         for (ACL entry : acl) {
             lines.add("'" + entry.getId().getScheme() + ",'" + entry.getId().getId());
-            lines.add(": " + Permissions.letters(entry.getPerms()));
+            lines.add(": " + Permission.letters(entry.getPerms()));
         }
         return String.join("\n", lines);
     }
@@ -56,7 +56,7 @@ final class AclText {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("scheme", entry.getId().getScheme());
             one.put("id", entry.getId().getId());
-            one.put("perms", Permissions.letters(entry.getPerms()));
+            one.put("perms", Permission.letters(entry.getPerms()));
             fields.add(one);
         }
         return fields;

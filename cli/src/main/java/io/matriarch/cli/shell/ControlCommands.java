@@ -4,6 +4,7 @@ import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.wire.text.Hex;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class ControlCommands {
         public void run(Shell shell) throws ShellException, InterruptedException {
             String wanted = servers == null ? shell.session().servers() : servers;
             shell.session().connect(wanted);
-            String id = "0x" + Long.toHexString(shell.session().id().orElse(0L));
+            String id = Hex.of(shell.session().id().orElse(0L));
             shell.screen().printResult("", Map.of("connected", wanted, "session", id));
         }
     }

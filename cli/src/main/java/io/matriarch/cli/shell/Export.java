@@ -6,6 +6,7 @@ import io.matriarch.backup.subtree.SubtreeWriter;
 import io.matriarch.cli.shell.PipelinedRequests.Content;
 import io.matriarch.cli.shell.PipelinedRequests.Pending;
 import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -121,10 +122,9 @@ final class Export implements Verb {
                         SavedZnode.persistent(read.path, read.content.value().data(), read.acl.value()));
                 exported++;
                 masked += MaskedAcls.isMasked(read.acl.value()) ? 1 : 0;
-                String prefix = read.path.equals("/") ? "/" : read.path + "/";
                 read.children.value().stream()
                         .sorted()
-                        .map(name -> prefix + name)
+                        .map(name -> ZnodePath.childOf(read.path, name))
                         .filter(child -> !reserved.equals(child + "/"))
                         .forEach(queue::add);
             }

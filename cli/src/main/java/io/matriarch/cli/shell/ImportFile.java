@@ -6,6 +6,7 @@ import io.matriarch.backup.subtree.SourceZnode;
 import io.matriarch.backup.subtree.SparseTree;
 import io.matriarch.backup.subtree.SubtreeReader;
 import io.matriarch.backup.subtree.ZnodePaths;
+import io.matriarch.wire.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -89,7 +90,7 @@ final class ImportFile {
                                 0));
         // The file has no counters. A number beyond any counter is a timestamp or an id.
         long number = ZnodePaths.sequenceOf(path);
-        SparseTree.Node parent = tree.at(ZnodePaths.parent(path));
+        SparseTree.Node parent = tree.at(ZnodePath.parentOrRoot(path));
         if (number < Integer.MAX_VALUE && parent.role() == SourceZnode.Role.RESTORED) {
             parent.raiseSequence(number + 1);
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -107,7 +108,7 @@ final class ReadCommands {
                 }
                 print(shell.screen(), next);
                 Collections.reverse(children);
-                children.forEach(child -> open.add(next.equals("/") ? "/" + child : next + "/" + child));
+                children.forEach(child -> open.add(ZnodePath.childOf(next, child)));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -172,7 +173,7 @@ final class Session implements AutoCloseable {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("watch", event.getType().name());
         fields.put("path", event.getPath());
-        fields.put("zxid", "0x" + Long.toHexString(event.getZxid()));
+        fields.put("zxid", Hex.of(event.getZxid()));
         screen.printNotification(
                 "\nWATCHER::\n\nWatchedEvent state:" + event.getState() + " type:" + event.getType() + " path:"
                         + screen.safe(String.valueOf(event.getPath())) + " zxid: " + event.getZxid(),

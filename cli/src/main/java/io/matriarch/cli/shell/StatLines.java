@@ -1,6 +1,7 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.terminal.AnsiStyle;
+import io.matriarch.wire.text.Hex;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,15 +25,15 @@ final class StatLines {
     /** Returns all fields under their protocol names. */
     static Map<String, Object> fields(Stat stat) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("czxid", hex(stat.getCzxid()));
+        fields.put("czxid", Hex.of(stat.getCzxid()));
         fields.put("ctime", Instant.ofEpochMilli(stat.getCtime()).toString());
-        fields.put("mzxid", hex(stat.getMzxid()));
+        fields.put("mzxid", Hex.of(stat.getMzxid()));
         fields.put("mtime", Instant.ofEpochMilli(stat.getMtime()).toString());
-        fields.put("pzxid", hex(stat.getPzxid()));
+        fields.put("pzxid", Hex.of(stat.getPzxid()));
         fields.put("cversion", stat.getCversion());
         fields.put("version", stat.getVersion());
         fields.put("aversion", stat.getAversion());
-        fields.put("ephemeralOwner", hex(stat.getEphemeralOwner()));
+        fields.put("ephemeralOwner", Hex.of(stat.getEphemeralOwner()));
         fields.put("dataLength", stat.getDataLength());
         fields.put("numChildren", stat.getNumChildren());
         return fields;
@@ -52,9 +53,5 @@ final class StatLines {
         names.put("dataLength", "dataLength");
         names.put("numChildren", "numChildren");
         return names;
-    }
-
-    private static String hex(long value) {
-        return "0x" + Long.toHexString(value);
     }
 }

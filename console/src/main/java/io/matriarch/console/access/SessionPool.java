@@ -5,6 +5,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.console.request.ApiException;
+import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -133,7 +134,7 @@ public final class SessionPool implements AutoCloseable {
     public Set<String> sessionIds() {
         synchronized (sessions) {
             return sessions.values().stream()
-                    .map(session -> "0x" + Long.toHexString(session.client.getSessionId()))
+                    .map(session -> Hex.of(session.client.getSessionId()))
                     .collect(Collectors.toSet());
         }
     }

@@ -3,6 +3,7 @@ package io.matriarch.console.access;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.console.request.ReadLimit;
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ public final class VisiblePaths {
      */
     public List<String> ofRecent(Collection<String> paths) throws InterruptedException {
         return ofWatched(paths).stream()
-                .filter(path -> known.get(parent(path)) == Access.READABLE)
+                .filter(path -> known.get(ZnodePath.parentOrRoot(path)) == Access.READABLE)
                 .toList();
     }
 
@@ -167,10 +168,6 @@ public final class VisiblePaths {
             return Access.ABSENT;
         }
         return code == Code.NOAUTH.intValue() ? Access.DENIED : Access.UNKNOWN;
-    }
-
-    public static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
     private static boolean isValid(String path) {

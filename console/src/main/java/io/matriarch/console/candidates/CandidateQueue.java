@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.console.request.ReadLimit;
 import io.matriarch.console.znode.ZnodeJson;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +97,7 @@ public record CandidateQueue(String path, List<Candidate> all, int size) {
         for (String name : names) {
             CompletableFuture<Response> found = new CompletableFuture<>();
             client.getData(
-                    child(path, name),
+                    ZnodePath.childOf(path, name),
                     false,
                     (code, at, context, data, stat) -> found.complete(new Response(
                             KeeperException.Code.get(code),
@@ -117,10 +119,6 @@ public record CandidateQueue(String path, List<Candidate> all, int size) {
         return all;
     }
 
-    private static String child(String path, String name) {
-        return (path.equals("/") ? "" : path) + "/" + name;
-    }
-
     public @Nullable Candidate leader() {
         return all.isEmpty() ? null : all.get(0);
     }
@@ -137,8 +135,8 @@ public record CandidateQueue(String path, List<Candidate> all, int size) {
 
     public void into(ObjectNode node, Candidate candidate) {
         node.put("name", candidate.name())
-                .put("path", child(path, candidate.name()))
-                .put("session", ZnodeJson.hex(candidate.stat().getEphemeralOwner()))
+                .put("path", ZnodePath.childOf(path, candidate.name()))
+                .put("session", Hex.of(candidate.stat().getEphemeralOwner()))
                 .put("token", Long.toString(candidate.stat().getCzxid()))
                 .put("sinceMillis", candidate.stat().getCtime());
         ZnodeJson.data(node, candidate.data().toByteArray());

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.console.request.ReadLimit;
-import io.matriarch.console.znode.ZnodeJson;
+import io.matriarch.wire.ZnodePath;
+import io.matriarch.wire.text.Hex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -103,7 +104,7 @@ public final class Candidates {
             if (isSame) {
                 past.removeLast();
             }
-            String session = ZnodeJson.hex(leader.stat().getEphemeralOwner());
+            String session = Hex.of(leader.stat().getEphemeralOwner());
             past.addLast(new LeaderTerm(leader.name(), session, last != null && isSame ? last.fromMillis() : now, now));
             if (past.size() > MAX_LEADERSHIPS) {
                 past.removeFirst();
@@ -175,7 +176,7 @@ public final class Candidates {
                 children.first().stream()
                         // More than this is never searched. What remains in the queue marks the result as incomplete.
                         .limit(waiting.size() > MAX_SEARCHED ? 0 : MAX_CHILDREN)
-                        .map(name -> path.equals("/") ? "/" + name : path + "/" + name)
+                        .map(name -> ZnodePath.childOf(path, name))
                         .filter(child -> !child.equals("/zookeeper"))
                         .forEach(waiting::add);
             });

@@ -1,6 +1,6 @@
 package io.matriarch.console.ensemble;
 
-import io.matriarch.console.access.VisiblePaths;
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class SessionPaths {
                 .filter(path -> SEQUENTIAL.matcher(path).find())
                 .sorted(Comparator.comparing(path -> path.substring(path.length() - SEQUENCE_DIGITS)))
                 .forEachOrdered(
-                        path -> positions.put(path, siblings.merge(VisiblePaths.parent(path), 1, Integer::sum) - 1));
+                        path -> positions.put(path, siblings.merge(ZnodePath.parentOrRoot(path), 1, Integer::sum) - 1));
         return positions;
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.console.request;
 
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ public final class ReadLimit {
         for (String name : names) {
             CompletableFuture<Integer> size = new CompletableFuture<>();
             client.exists(
-                    (parent.equals("/") ? "/" : parent + "/") + name,
+                    ZnodePath.childOf(parent, name),
                     false,
                     (code, path, context, stat) -> size.complete(stat == null ? 0 : stat.getDataLength()),
                     null);

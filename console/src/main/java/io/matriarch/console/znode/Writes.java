@@ -14,6 +14,7 @@ import io.matriarch.console.request.RequestParameters;
 import io.matriarch.console.request.WriteLimit;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Permission;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -232,10 +233,12 @@ public final class Writes {
     }
 
     private static ACL acl(JsonNode one) throws ApiException {
-        int perms = Znodes.perms(one.path("perms").asText());
-        if (perms < 0) {
+        String letters = one.path("perms").asText();
+        if (letters.chars().anyMatch(letter -> Permission.LETTERS.indexOf(letter) < 0)) {
             throw ApiException.badRequest("perms may contain only the letters cdrwa");
         }
-        return new ACL(perms, new Id(one.path("scheme").asText(), one.path("id").asText()));
+        return new ACL(
+                Permission.bits(letters),
+                new Id(one.path("scheme").asText(), one.path("id").asText()));
     }
 }

@@ -12,6 +12,7 @@ import io.matriarch.server.history.SessionClient;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Hex;
 import io.matriarch.wire.txn.TxnHeader;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ public final class ZnodeHistory {
                             "detail",
                             change.detail() == null ? null : change.detail().label())
                     .put("multi", change.isInMulti())
-                    .put("session", header.clientId() == 0 ? null : ZnodeJson.hex(header.clientId()))
+                    .put("session", header.clientId() == 0 ? null : Hex.of(header.clientId()))
                     .put("address", client == null ? null : client.address());
             (client == null ? List.<String>of() : client.users()).forEach(node.putArray("users")::add);
             change.aclText().forEach(node.putArray("acl")::add);

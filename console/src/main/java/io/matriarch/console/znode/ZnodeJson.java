@@ -1,6 +1,7 @@
 package io.matriarch.console.znode;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.wire.text.Hex;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -21,15 +22,15 @@ public final class ZnodeJson {
                 ? "persistent"
                 : owner == CONTAINER ? "container" : owner >>> 56 == TTL ? "ttl" : "ephemeral";
         node.put("kind", kind)
-                .put("session", kind.equals("ephemeral") ? hex(owner) : null)
+                .put("session", kind.equals("ephemeral") ? Hex.of(owner) : null)
                 .put("version", stat.getVersion())
                 .put("size", stat.getDataLength())
                 .put("children", stat.getNumChildren())
                 .put("createdMillis", stat.getCtime())
                 .put("changedMillis", stat.getMtime())
-                .put("czxid", hex(stat.getCzxid()))
-                .put("mzxid", hex(stat.getMzxid()))
-                .put("pzxid", hex(stat.getPzxid()))
+                .put("czxid", Hex.of(stat.getCzxid()))
+                .put("mzxid", Hex.of(stat.getMzxid()))
+                .put("pzxid", Hex.of(stat.getPzxid()))
                 .put("childrenVersion", stat.getCversion())
                 .put("aclVersion", stat.getAversion());
     }
@@ -46,9 +47,5 @@ public final class ZnodeJson {
         } catch (CharacterCodingException e) {
             node.put("data", Base64.getEncoder().encodeToString(bytes)).put("encoding", "base64");
         }
-    }
-
-    public static String hex(long number) {
-        return "0x" + Long.toHexString(number);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.console.request.ReadLimit;
+import io.matriarch.wire.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -27,6 +27,7 @@ public final class Znodes {
     private static final int MANY = 1000;
 
     private static final int MAX_KEPT = 4;
+    /** The API lists permissions in the order of their bits, unlike zkCli. */
     private static final String LETTERS = "rwcda";
 
     private final JsonMapper mapper = new JsonMapper();
@@ -70,21 +71,12 @@ public final class Znodes {
         return node;
     }
 
-    static String letters(int perms) {
+    private static String letters(int perms) {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < LETTERS.length(); i++) {
             letters.append((perms & 1 << i) == 0 ? "" : LETTERS.charAt(i));
         }
         return letters.toString();
-    }
-
-    static int perms(String letters) {
-        int perms = 0;
-        for (int i = 0; i < letters.length(); i++) {
-            int bit = LETTERS.indexOf(letters.charAt(i));
-            perms |= bit < 0 ? 1 << 30 : 1 << bit;
-        }
-        return perms > Perms.ALL ? -1 : perms;
     }
 
     /**
@@ -136,12 +128,11 @@ public final class Znodes {
         }
         ObjectNode root = mapper.createObjectNode().put("path", path).put("total", all.size());
         ArrayNode children = root.putArray("znodes");
-        String prefix = path.equals("/") ? "/" : path + "/";
         List<CompletableFuture<@Nullable ObjectNode>> asked = new ArrayList<>();
         for (String name : chosen) {
-            ObjectNode node = mapper.createObjectNode().put("name", name).put("path", prefix + name);
+            ObjectNode node = mapper.createObjectNode().put("name", name).put("path", ZnodePath.childOf(path, name));
             if (batch == null) {
-                asked.add(child(client, prefix + name, node, page.hasData()));
+                asked.add(child(client, ZnodePath.childOf(path, name), node, page.hasData()));
             } else if (batch.containsKey(name)) {
                 asked.add(CompletableFuture.completedFuture(fill(node, batch.get(name), page.hasData())));
             }
