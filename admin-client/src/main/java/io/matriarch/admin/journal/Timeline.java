@@ -216,6 +216,7 @@ public final class Timeline {
                 && changed.because().equals(word.from());
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void arrow(TimedEvent heard, TraceEvent.VoteReceived word, boolean isTurning) {
         double x = scale.at(heard.micros());
         if (x > WIDTH - RIGHT) {

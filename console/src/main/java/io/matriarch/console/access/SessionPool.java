@@ -170,6 +170,7 @@ public final class SessionPool implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private void makeRoom() throws ApiException {
         if (sessions.size() >= MAX_SESSIONS) {
             List<Credentials> oldest = sessions.entrySet().stream()

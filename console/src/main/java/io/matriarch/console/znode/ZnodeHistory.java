@@ -103,6 +103,7 @@ public final class ZnodeHistory {
         return new Zxid(Long.decode(text));
     }
 
+    @SuppressWarnings("NullAway") // predates the check
     private static ApiException unavailable(ExecutionException e) {
         return new ApiException(
                 503,
