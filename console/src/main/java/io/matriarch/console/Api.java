@@ -54,7 +54,7 @@ final class Api {
     /** The parser also holds each string in UTF-16. */
     private static final int JSON_EXPANSION = 6;
 
-    private final EnsembleMonitor observation;
+    private final EnsembleMonitor monitor;
     private final SessionPool callers;
     private final Clients clients;
     private final Candidates candidates;
@@ -74,7 +74,7 @@ final class Api {
      * @param playground null if the playground is not available
      */
     Api(
-            EnsembleMonitor observation,
+            EnsembleMonitor monitor,
             SessionPool callers,
             Clients clients,
             Candidates candidates,
@@ -84,7 +84,7 @@ final class Api {
             WriteLimit limit,
             @Nullable PlaygroundRunner playground) {
         this.playground = playground;
-        this.observation = observation;
+        this.monitor = monitor;
         this.callers = callers;
         this.clients = clients;
         this.candidates = candidates;
@@ -144,9 +144,9 @@ final class Api {
 
     private HttpAnswer read(String what, String path, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
-        JsonNode told = ofServers(what, request);
-        if (told != null) {
-            return json(request, told);
+        JsonNode reported = ofServers(what, request);
+        if (reported != null) {
+            return json(request, reported);
         }
         RequestParameters.requirePath(path);
         if (what.equals("events")) {
@@ -178,15 +178,14 @@ final class Api {
         return switch (what) {
             case "openapi.json" -> description();
             case "overview" ->
-                observation
-                        .overview()
+                monitor.overviewJson()
                         .put("writable", mayWrite)
                         .put("playground", playground != null)
                         .put("history", history.isAvailable());
             case "playground" -> play(request);
             case "load" -> load(request);
-            case "members" -> observation.outlook().members();
-            case "elections" -> observation.elections();
+            case "members" -> monitor.overview().members();
+            case "elections" -> monitor.elections();
             case "sessions" -> sessions(request);
             default -> what.startsWith(ELECTION) ? election(what.substring(ELECTION.length())) : null;
         };
@@ -218,7 +217,7 @@ final class Api {
             throw ApiException.badRequest("sort: " + e.getMessage());
         }
         VisiblePaths visible = new VisiblePaths(callers, reader(request));
-        return withOmission(observation.load(measure, limit, visible), visible);
+        return withOmission(monitor.load(measure, limit, visible), visible);
     }
 
     private JsonNode play(HttpRequest request) throws ApiException {
@@ -283,8 +282,8 @@ final class Api {
     }
 
     private JsonNode election(String id) throws ApiException {
-        ElectionHistory chronicle = observation.chronicle();
-        ObjectNode election = chronicle.election(id);
+        ElectionHistory electionHistory = monitor.electionHistory();
+        ObjectNode election = electionHistory.election(id);
         if (election == null) {
             throw new ApiException(404, "NO_ELECTION", "election " + id + " was not found in any server's journal");
         }

@@ -45,9 +45,9 @@ final class Console implements HttpHandler, AutoCloseable {
     private static final int TICK_SECONDS = 10;
     private static final long POLL_AFTER_REQUEST_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    private final RequestFilter guard;
+    private final RequestFilter filter;
     private final Assets assets = new Assets();
-    private final EnsembleMonitor observation;
+    private final EnsembleMonitor monitor;
     private final SessionPool callers;
     private final Candidates candidates = new Candidates();
     private final Streams streams;
@@ -62,7 +62,7 @@ final class Console implements HttpHandler, AutoCloseable {
             new DefaultThreadFactory("matriarch-console", true));
     private final ScheduledThreadPoolExecutor clock =
             new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("matriarch-console-clock", true));
-    private volatile long askedNanos = System.nanoTime();
+    private volatile long lastRequestNanos = System.nanoTime();
     private volatile LongSupplier cacheLimit = () -> 0;
 
     /**
@@ -80,19 +80,19 @@ final class Console implements HttpHandler, AutoCloseable {
             List<Address> servers,
             String name,
             String prefix,
-            RequestFilter guard,
+            RequestFilter filter,
             boolean mayWrite,
             @Nullable PageServer server) {
-        this.guard = guard;
+        this.filter = filter;
         this.prefix = prefix;
-        this.observation = new EnsembleMonitor(network, servers, name);
+        this.monitor = new EnsembleMonitor(network, servers, name);
         // On an admin port, sessions stay on the server that hosts the console.
-        this.callers = new SessionPool(server == null ? observation::addresses : () -> servers, network.access());
-        this.streams = new Streams(callers, observation, workers, server == null ? null : new ChangeLog(server));
+        this.callers = new SessionPool(server == null ? monitor::addresses : () -> servers, network.access());
+        this.streams = new Streams(callers, monitor, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
-                observation,
+                monitor,
                 callers,
-                new Clients(observation, callers, server),
+                new Clients(monitor, callers, server),
                 candidates,
                 streams,
                 new ZnodeHistory(server),
@@ -107,11 +107,11 @@ final class Console implements HttpHandler, AutoCloseable {
 
     @Override
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
-        HttpAnswer refusal = guard.refusal(request);
+        HttpAnswer refusal = filter.refusal(request);
         if (refusal != null) {
             return done(refusal);
         }
-        askedNanos = System.nanoTime();
+        lastRequestNanos = System.nanoTime();
         String path = request.path().startsWith(prefix) ? request.path().substring(prefix.length()) : "";
         if (!path.startsWith(Api.PREFIX)) {
             HttpAnswer asset = assets.answer(request, path);
@@ -121,7 +121,7 @@ final class Console implements HttpHandler, AutoCloseable {
         cacheLimit = request.cacheLimit();
         limitCaches();
         return api.body(what, request)
-                .thenCompose(bytes -> CompletableFuture.supplyAsync(() -> look(what, request, bytes), workers))
+                .thenCompose(bytes -> CompletableFuture.supplyAsync(() -> respond(what, request, bytes), workers))
                 .exceptionally(this::failure)
                 .thenApply(RequestFilter::withSecurityHeaders);
     }
@@ -130,7 +130,7 @@ final class Console implements HttpHandler, AutoCloseable {
         api.limitCaches(cacheLimit.getAsLong());
     }
 
-    private HttpAnswer look(String what, HttpRequest request, Bytes body) {
+    private HttpAnswer respond(String what, HttpRequest request, Bytes body) {
         try {
             return api.answer(what, request, body);
         } catch (InterruptedException e) {
@@ -167,7 +167,7 @@ final class Console implements HttpHandler, AutoCloseable {
 
     private void followElections() {
         try {
-            streams.look();
+            streams.poll();
         } catch (ApiException | RuntimeException e) {
             LOG.debug("Cannot read the latest election", e);
         }
@@ -175,13 +175,13 @@ final class Console implements HttpHandler, AutoCloseable {
 
     /** Releases idle resources and collects the samples for the charts of the last hour. */
     private void tick() {
-        streams.tidy();
+        streams.releaseUnused();
         callers.closeIdle();
-        if (System.nanoTime() - askedNanos > POLL_AFTER_REQUEST_NANOS) {
+        if (System.nanoTime() - lastRequestNanos > POLL_AFTER_REQUEST_NANOS) {
             return;
         }
         try {
-            observation.sample();
+            monitor.sample();
             if (!candidates.isEmpty()) {
                 try (SessionPool.Session session = callers.session(callers.defaultCredentials())) {
                     candidates.poll(session.client());

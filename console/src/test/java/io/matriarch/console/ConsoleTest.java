@@ -58,24 +58,24 @@ class ConsoleTest {
     }
 
     @Test
-    void everyAnswerIsAsTheOpenApiFileSays() throws Exception {
+    void everyResponseMatchesTheOpenApiFile() throws Exception {
         List<String> problems = new ArrayList<>();
         JsonNode description = console.get("openapi.json");
         OpenApiCheck check = new OpenApiCheck(description);
-        for (String question : check.questions()) {
-            HttpResponse<String> answer = console.ask("GET", "/api/v1" + question, "");
-            if (question.startsWith("/history")) {
+        for (String query : check.queries()) {
+            HttpResponse<String> answer = console.ask("GET", "/api/v1" + query, "");
+            if (query.startsWith("/history")) {
                 assertThat(answer.body()).contains("NO_HISTORY", "admin port");
                 continue;
             }
-            assertThat(answer.statusCode()).as(question).isEqualTo(200);
-            problems.addAll(check.problemsOf(question, answer.body()));
+            assertThat(answer.statusCode()).as(query).isEqualTo(200);
+            problems.addAll(check.problemsOf(query, answer.body()));
         }
         assertThat(problems).isEmpty();
     }
 
     @Test
-    void theOverviewSaysWhoLeads() throws Exception {
+    void theOverviewNamesTheLeader() throws Exception {
         JsonNode overview = console.get("overview");
         assertThat(overview.path("leader").asLong()).isEqualTo(ensemble.leader().sid());
         assertThat(overview.path("means").asText()).contains("one of three voters");
@@ -94,7 +94,7 @@ class ConsoleTest {
     }
 
     @Test
-    void theLeaderOfAPathIsTheFirstOfItsLine() throws Exception {
+    void theLeaderOfAPathIsItsFirstCandidate() throws Exception {
         assertThat(console.get("leader?path=/jobs").path("data").asText()).isEqualTo("first");
         assertThat(console.ask("GET", "/api/v1/leader?path=/jobs&raw=true", "").body())
                 .isEqualTo("first");
@@ -105,7 +105,7 @@ class ConsoleTest {
     }
 
     @Test
-    void whatAnAccessListForbids_isShownToThoseWhoProveWhoTheyAre() throws Exception {
+    void protectedZnodes_areShownToAuthenticatedCallers() throws Exception {
         Id ann = new Id("digest", DigestAuthenticationProvider.generateDigest("ann:secret"));
         client.create(
                 "/private",
@@ -119,14 +119,14 @@ class ConsoleTest {
     }
 
     @Test
-    void aWrongQuestionIsAnsweredWithTheReason() throws Exception {
+    void invalidRequest_isRejectedWithTheReason() throws Exception {
         assertThat(console.get("znode?path=/nothing").path("error").asText()).isEqualTo("NONODE");
         assertThat(console.get("znode?path=jobs/").path("message").asText()).startsWith("path: ");
         assertThat(console.get("nothing").path("error").asText()).isEqualTo("NOTHING_HERE");
     }
 
     @Test
-    void pagesOfOtherOriginsGetNoAnswer() throws Exception {
+    void crossOriginRequests_areRejected() throws Exception {
         String own = "http://127.0.0.1:" + console.port;
         assertThat(console.ask("GET", "/api/v1/overview", "", "Origin", own).statusCode())
                 .isEqualTo(200);
@@ -187,7 +187,7 @@ class ConsoleTest {
     }
 
     @Test
-    void withAPassword_nobodyIsAnsweredWithoutIt() throws Exception {
+    void configuredPassword_isRequired() throws Exception {
         try (RunningConsole closed = new RunningConsole(ensemble.connectString(), "pass:word", false)) {
             assertThat(closed.ask("GET", "/", "").statusCode()).isEqualTo(401);
             assertThat(closed.ask("GET", "/", "", "Authorization", basic("x:wrong"))
@@ -233,7 +233,7 @@ class ConsoleTest {
     }
 
     @Test
-    void changesAndLeadershipAreTold() throws Exception {
+    void changesAndLeadershipAreStreamed() throws Exception {
         create("/live", "", CreateMode.PERSISTENT);
         try (EventStreamClient changes = new EventStreamClient(console.port, "events?path=/live", null);
                 EventStreamClient leader = new EventStreamClient(console.port, "events?leader=/live", null);
@@ -255,7 +255,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aServerHasItOnItsAdminPort_ifItsConfigurationSaysSo() throws Exception {
+    void adminPortServesTheConsoleIfConfigured() throws Exception {
         AdminSettings.Limits limits = new AdminSettings.Limits(false, false, 1);
         AdminSettings.Console page = new AdminSettings.Console(true, false, null);
         AdminSettings admin =
@@ -279,26 +279,26 @@ class ConsoleTest {
     }
 
     @Test
-    void thePlaygroundShowsWhatComesOfAKilledLeader_andTheSameAgain() throws Exception {
-        String question = "playground?servers=5&seed=3&happenings=kill-5-3000";
-        JsonNode played = console.get(question);
+    void playgroundSimulatesAKilledLeaderDeterministically() throws Exception {
+        String query = "playground?servers=5&seed=3&happenings=kill-5-3000";
+        JsonNode played = console.get(query);
         assertThat(played.path("complete").asBoolean()).isTrue();
         assertThat(played.path("elections").get(0).path("say").asText())
                 .isEqualTo("Server 4 leads because server 5 was killed.");
-        assertThat(console.get(question)).isEqualTo(played);
+        assertThat(console.get(query)).isEqualTo(played);
         assertThat(console.get("playground?happenings=kill-6-1").path("error").asText())
                 .isEqualTo("BAD_REQUEST");
     }
 
     @Test
     void clientsOfThePlaygroundWaitWhileTheirLeaderIsCutOff() throws Exception {
-        String question = "playground?servers=5&happenings=cut-5-3000";
-        assertThat(console.get(question).path("writes").isNull()).isTrue();
-        JsonNode writes = console.get(question + "&clients=2").path("writes");
+        String query = "playground?servers=5&happenings=cut-5-3000";
+        assertThat(console.get(query).path("writes").isNull()).isTrue();
+        JsonNode writes = console.get(query + "&clients=2").path("writes");
         assertThat(writes.path("gapFromMillis").asInt()).isBetween(2900, 3000);
         assertThat(writes.path("gapMillis").asInt()).isBetween(100, 3000);
         assertThat(writes.path("per100Millis").get(31).asInt()).isZero();
         assertThat(writes.path("per100Millis").get(79).asInt()).isPositive();
-        assertThat(console.get(question + "&clients=6").path("error").asText()).isEqualTo("BAD_REQUEST");
+        assertThat(console.get(query + "&clients=6").path("error").asText()).isEqualTo("BAD_REQUEST");
     }
 }

@@ -17,32 +17,32 @@ final class OpenApiCheck {
     }
 
     /** A question for each path that answers JSON to GET, with the examples of its parameters. */
-    List<String> questions() {
-        List<String> questions = new ArrayList<>();
+    List<String> queries() {
+        List<String> queries = new ArrayList<>();
         for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
             JsonNode get = path.getValue().path("get");
             if (get.at("/responses/200/content").has("application/json")) {
-                String question = path.getKey();
+                String query = path.getKey();
                 String separator = "?";
                 for (JsonNode parameter : get.path("parameters")) {
                     String name = parameter.path("name").asText();
                     String example = parameter.path("example").asText();
                     if (parameter.path("in").asText().equals("path")) {
-                        question = question.replace("{" + name + "}", example);
+                        query = query.replace("{" + name + "}", example);
                     } else if (parameter.has("example")) {
-                        question += separator + name + "=" + RunningConsole.encoded(example);
+                        query += separator + name + "=" + RunningConsole.encoded(example);
                         separator = "&";
                     }
                 }
-                questions.add(question);
+                queries.add(query);
             }
         }
-        return questions;
+        return queries;
     }
 
-    /** Where {@code answer} is not what the file says of the path of {@code question}. */
-    List<String> problemsOf(String question, String answer) throws JsonProcessingException {
-        String asked = question.replaceFirst("\\?.*", "");
+    /** Lists the differences between {@code answer} and the schema for the path of {@code query}. */
+    List<String> problemsOf(String query, String answer) throws JsonProcessingException {
+        String asked = query.replaceFirst("\\?.*", "");
         for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
             if (asked.matches(path.getKey().replaceAll("\\{\\w+}", "[^/]+"))) {
                 JsonNode schema = path.getValue().at("/get/responses/200/content/application~1json/schema");

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A console on a port of its own, and somebody who asks it. */
+/** A console on a port of its own, with an HTTP client. */
 final class RunningConsole implements AutoCloseable {
     private final HttpServer http = new HttpServer("test-console");
     private final Console console;
@@ -39,7 +39,7 @@ final class RunningConsole implements AutoCloseable {
                 .getPort();
     }
 
-    /** What is answered to a request of this method, with headers as pairs. */
+    /** Sends a request, with headers as pairs. */
     HttpResponse<String> ask(String method, String target, String body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))

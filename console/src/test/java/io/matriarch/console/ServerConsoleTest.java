@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only the console on a server's own admin port can do: read the server's log, and end sessions. */
+/** Tests the features that need a server's admin port: reading the log and closing sessions. */
 @Timeout(180)
 class ServerConsoleTest {
     private static final String ANN = "X-ZooKeeper-Auth: digest:ann:secret\r\n";
@@ -75,16 +75,16 @@ class ServerConsoleTest {
         return server.server().orElseThrow().adminPort();
     }
 
-    private EventStreamClient listen(String question, String headers) throws IOException {
-        return new EventStreamClient("/console/api/v1/events?" + question, headers, port(ensemble.server(1)));
+    private EventStreamClient listen(String query, String headers) throws IOException {
+        return new EventStreamClient("/console/api/v1/events?" + query, headers, port(ensemble.server(1)));
     }
 
-    private HttpResponse<String> ask(String method, String question) throws Exception {
-        return ask(method, question, "");
+    private HttpResponse<String> ask(String method, String query) throws Exception {
+        return ask(method, query, "");
     }
 
-    private HttpResponse<String> ask(String method, String question, String body) throws Exception {
-        URI address = URI.create("http://127.0.0.1:" + port(ensemble.server(1)) + "/console/api/v1/" + question);
+    private HttpResponse<String> ask(String method, String query, String body) throws Exception {
+        URI address = URI.create("http://127.0.0.1:" + port(ensemble.server(1)) + "/console/api/v1/" + query);
         HttpRequest request = HttpRequest.newBuilder(address)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
@@ -107,13 +107,13 @@ class ServerConsoleTest {
     }
 
     @Test
-    void whatHappenedBeforeComesOutOfTheLog_forThoseWhoMightReadItThen() throws Exception {
+    void pastChangesAreReplayedFromTheLog_underTheAclOfTheirTime() throws Exception {
         start(1);
         create("/a");
         create("/b");
         Id ann = new Id("digest", DigestAuthenticationProvider.generateDigest("ann:secret"));
-        List<ACL> hers = new ArrayList<>(List.of(new ACL(Perms.ALL, ann)));
-        client.create("/a/hers", new byte[0], hers, CreateMode.PERSISTENT);
+        List<ACL> ownerAcl = new ArrayList<>(List.of(new ACL(Perms.ALL, ann)));
+        client.create("/a/hers", new byte[0], ownerAcl, CreateMode.PERSISTENT);
         String from = Hex.of(write("/b", 130));
         client.addAuthInfo("digest", "ann:secret".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         client.setData("/a/hers", new byte[1], -1);
@@ -123,20 +123,20 @@ class ServerConsoleTest {
                 Op.create("/a/1", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                 Op.create("/a/2", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
         String afterFirst;
-        try (EventStreamClient anybody = listen("path=/a&from=" + from, "")) {
-            assertThat(anybody.next()).contains("event: begin", "\"from\":\"" + from);
-            String first = anybody.next();
+        try (EventStreamClient anonymousStream = listen("path=/a&from=" + from, "")) {
+            assertThat(anonymousStream.next()).contains("event: begin", "\"from\":\"" + from);
+            String first = anonymousStream.next();
             assertThat(first).contains("event: created", "/a/1");
             afterFirst = first.replaceFirst("(?s).*id: (\\S+).*", "$1");
-            assertThat(anybody.next()).contains("event: created", "/a/2");
+            assertThat(anonymousStream.next()).contains("event: created", "/a/2");
             client.delete("/a/1", -1);
-            assertThat(anybody.next()).contains("event: deleted", "/a/1");
+            assertThat(anonymousStream.next()).contains("event: deleted", "/a/1");
         }
-        try (EventStreamClient herself = listen("path=/a&from=" + from, ANN)) {
-            assertThat(herself.next()).contains("event: begin");
-            assertThat(herself.next()).contains("event: changed", "/a/hers");
-            assertThat(herself.next()).contains("event: deleted", "/a/hers");
-            assertThat(herself.next()).contains("event: created", "/a/1");
+        try (EventStreamClient ownerStream = listen("path=/a&from=" + from, ANN)) {
+            assertThat(ownerStream.next()).contains("event: begin");
+            assertThat(ownerStream.next()).contains("event: changed", "/a/hers");
+            assertThat(ownerStream.next()).contains("event: deleted", "/a/hers");
+            assertThat(ownerStream.next()).contains("event: created", "/a/1");
         }
         // The id counts more than what the address still says.
         try (EventStreamClient back = listen("path=/a&from=" + from, "Last-Event-ID: " + afterFirst + "\r\n")) {
@@ -268,7 +268,7 @@ class ServerConsoleTest {
     }
 
     @Test
-    void whereTheLogDoesNotReachBack_theAnswerSaysFromWhereItDoes() throws Exception {
+    void requestBeforeTheLog_reportsWhereTheLogStarts() throws Exception {
         start(1);
         create("/a");
         for (int i = 0; i < 200; i++) {
@@ -300,7 +300,7 @@ class ServerConsoleTest {
     }
 
     @Test
-    void aServerThatStoodStillTellsWhatHappenedMeanwhile() throws Exception {
+    void pausedServer_streamsTheMissedChanges() throws Exception {
         start(3);
         TestServer own = ensemble.server(1);
         client.close();
@@ -343,7 +343,7 @@ class ServerConsoleTest {
     }
 
     @Test
-    void oneWhoDoesNotReadIsSentAway_andNobodyWaitsForHim() throws Exception {
+    void slowReader_isDisconnectedWithoutBlockingOthers() throws Exception {
         start(1);
         create("/a");
         String name = "/a/" + "n".repeat(4000);
@@ -375,16 +375,16 @@ class ServerConsoleTest {
             assertThat(written.await(30, TimeUnit.SECONDS)).isTrue();
             reader.join(20_000);
             assertThat(reader.isAlive()).isFalse();
-            int told = 0;
+            int reported = 0;
             try {
-                while (told < count) {
+                while (reported < count) {
                     slow.next();
-                    told++;
+                    reported++;
                 }
             } catch (IOException e) {
                 // He was sent away.
             }
-            assertThat(told).isLessThan(count);
+            assertThat(reported).isLessThan(count);
         }
     }
 
@@ -526,13 +526,13 @@ class ServerConsoleTest {
         try {
             near.create("/near", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             near.exists("/watched", true);
-            JsonNode told = mapper.readTree(ask("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
+            JsonNode reported = mapper.readTree(ask("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
                     .body());
-            assertThat(told.path("mayEnd").asBoolean()).isTrue();
-            assertThat(told.at("/sessions/0/ephemerals/0").asText())
-                    .as(told.toString())
+            assertThat(reported.path("mayEnd").asBoolean()).isTrue();
+            assertThat(reported.at("/sessions/0/ephemerals/0").asText())
+                    .as(reported.toString())
                     .isEqualTo("/near");
-            assertThat(told.at("/sessions/0/watches/0").asText()).isEqualTo("/watched");
+            assertThat(reported.at("/sessions/0/watches/0").asText()).isEqualTo("/watched");
             other.create("/its", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String session = Hex.of(other.getSessionId());
             assertThat(ask("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);

@@ -34,7 +34,7 @@ class LineEncoderTest {
     }
 
     @Test
-    void aLineThatIsWrittenLaterHasTheTimeOfWhatItTells() {
+    void delayedLine_hasTheTimeOfItsEvent() {
         LoggingEvent event = new LoggingEvent(
                 "io.matriarch.server", new LoggerContext().getLogger("io.matriarch"), Level.INFO, "leads", null, null);
         event.setInstant(WHEN.plusMillis(200));
@@ -46,7 +46,7 @@ class LineEncoderTest {
     }
 
     @Test
-    void aMessageCannotBeginALineOfItsOwn() {
+    void aMessageCannotInjectALine() {
         assertThat(encoded(Level.WARN, "no such path: /a\n2026-02-03T04:05:06.078Z ERROR stop", null)
                         .lines())
                 .singleElement()
@@ -55,7 +55,7 @@ class LineEncoderTest {
     }
 
     @Test
-    void whatWasThrownFollowsWithItsStack() {
+    void exception_isFollowedByItsStackTrace() {
         assertThat(encoded(Level.INFO, "failed", new IllegalStateException("why"))
                         .lines())
                 .element(1)

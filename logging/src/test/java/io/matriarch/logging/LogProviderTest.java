@@ -22,7 +22,7 @@ class LogProviderTest {
 
     /** Commands that print for programs switch the log off for their process, which is that of all tests. */
     @BeforeEach
-    void forgetTheLevel() {
+    void resetLevel() {
         System.clearProperty(LogConfigurator.LEVEL_PROPERTY);
     }
 
@@ -36,7 +36,7 @@ class LogProviderTest {
     }
 
     @Test
-    void aFileOfLogbacksOwnTakesOver() throws IOException {
+    void logbackConfigurationFile_takesPrecedence() throws IOException {
         Path file = directory.resolve("own.xml");
         Files.writeString(file, "<configuration><root level=\"ERROR\"/></configuration>");
         System.setProperty(LogConfigurator.FILE_PROPERTY, file.toString());
@@ -87,7 +87,7 @@ class LogProviderTest {
     }
 
     @Test
-    void theScriptsOfZooKeeperSendItToAFileThatRolls() throws IOException {
+    void zooKeepersProperties_selectARollingFile() throws IOException {
         System.setProperty(LogConfigurator.ROOT_PROPERTY, "WARN, ROLLINGFILE");
         System.setProperty("zookeeper.log.dir", directory.resolve("logs").toString());
         System.setProperty("zookeeper.log.file", "server.log");
@@ -105,7 +105,7 @@ class LogProviderTest {
     }
 
     @Test
-    void aFileThatCannotBeOpenedLeavesTheConsole() throws IOException {
+    void unwritableFile_fallsBackToTheConsole() throws IOException {
         System.setProperty(LogConfigurator.ROOT_PROPERTY, "INFO,ROLLINGFILE");
         System.setProperty(
                 "zookeeper.log.dir", Files.createFile(directory.resolve("file")).toString());
@@ -117,7 +117,7 @@ class LogProviderTest {
         }
     }
 
-    /** What SLF4J would have of it. */
+    /** Initializes the provider as SLF4J does. */
     private static Logger root() {
         LogProvider provider = new LogProvider();
         provider.initialize();

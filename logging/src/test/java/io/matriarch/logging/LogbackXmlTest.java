@@ -29,7 +29,7 @@ class LogbackXmlTest {
     private long seconds = 1_000;
 
     @BeforeEach
-    void forgetTheLevel() {
+    void resetLevel() {
         System.clearProperty(LogConfigurator.LEVEL_PROPERTY);
         context.setMDCAdapter(new LogbackMDCAdapter());
     }
@@ -51,19 +51,19 @@ class LogbackXmlTest {
     }
 
     @Test
-    void withoutADirectoryThereIsNoneToFollow() {
+    void classPathWithoutADirectory_hasNoFileToWatch() {
         assertThat(LogbackXml.on("lib/matriarch.jar:lib/other.jar", context)).isEmpty();
     }
 
     @Test
-    void theOneOfTheClassPathIsRead() throws IOException {
+    void fileOnTheClassPath_isRead() throws IOException {
         write("<configuration><root level=\"ERROR\"/></configuration>");
         configured();
         assertThat(level()).isEqualTo(Level.ERROR);
     }
 
     @Test
-    void itMayComeChangeAndGoWhileTheProcessRuns() throws IOException {
+    void fileMayBeCreatedChangedAndDeletedAtRunTime() throws IOException {
         LogbackXml file = configured();
         assertThat(level()).isEqualTo(Level.INFO);
         write("<configuration><root level=\"DEBUG\"/></configuration>");
@@ -90,13 +90,15 @@ class LogbackXmlTest {
         "org.apache.zookeeper.server.NIOServerCnxn, io.matriarch.session",
         "org.apache.zookeeper.server.persistence, io.matriarch.storage"
     })
-    void levelsOfZooKeepersLoggersApplyUntilTheyAreRemoved(String theirs, String ours) throws IOException {
-        write("<configuration><logger name='" + theirs + "' level='DEBUG'/><root level='ERROR'/></configuration>");
+    void levelsOfZooKeepersLoggersApplyUntilTheyAreRemoved(String zooKeeperLogger, String matriarchLogger)
+            throws IOException {
+        write("<configuration><logger name='" + zooKeeperLogger
+                + "' level='DEBUG'/><root level='ERROR'/></configuration>");
         LogbackXml file = configured();
-        assertThat(context.getLogger(ours).getEffectiveLevel()).isEqualTo(Level.DEBUG);
+        assertThat(context.getLogger(matriarchLogger).getEffectiveLevel()).isEqualTo(Level.DEBUG);
         Files.delete(conf.resolve("logback.xml"));
         file.reloadIfChanged();
-        assertThat(context.getLogger(ours).getEffectiveLevel()).isEqualTo(Level.INFO);
+        assertThat(context.getLogger(matriarchLogger).getEffectiveLevel()).isEqualTo(Level.INFO);
     }
 
     @Test
@@ -133,7 +135,7 @@ class LogbackXmlTest {
     }
 
     @Test
-    void oneThatCannotBeReadChangesNothing() throws IOException {
+    void unreadableFile_changesNothing() throws IOException {
         write("<configuration><root level=\"WARN\"/></configuration>");
         LogbackXml file = configured();
         write("<configuration><root level=");

@@ -62,7 +62,7 @@ public record EnsembleReport(
 
     /**
      * Returns the ids of the members that were not queried because their client addresses are unknown. The list is too long if the ids
-     * of some queried servers are unknown; {@link #unaskedCount} gives the exact number.
+     * of some queried servers are unknown; {@link #unqueriedCount} gives the exact number.
      */
     public List<Long> unasked() {
         Configuration members = configuration;
@@ -76,7 +76,7 @@ public record EnsembleReport(
     }
 
     /** Returns the number of members that were not queried. */
-    public int unaskedCount() {
+    public int unqueriedCount() {
         List<Long> unasked = unasked();
         return unasked.isEmpty() ? 0 : unasked.size() - unnamedCount();
     }
@@ -88,13 +88,13 @@ public record EnsembleReport(
     }
 
     /** Returns messages about the members that were not queried. Empty if all were queried. */
-    public List<String> unaskedInWords() {
+    public List<String> describeUnqueried() {
         List<Long> unasked = unasked();
-        return unasked.size() == unaskedCount()
+        return unasked.size() == unqueriedCount()
                 ? unasked.stream()
                         .map(sid -> "server " + sid + " was not queried")
                         .toList()
-                : List.of(unaskedCount() + " of the servers "
+                : List.of(unqueriedCount() + " of the servers "
                         + unasked.stream().map(String::valueOf).collect(Collectors.joining(", "))
                         + " were not queried");
     }
@@ -149,7 +149,7 @@ public record EnsembleReport(
     /** Returns whether more addresses in {@code --servers} could complete this report. */
     public boolean lacksAddresses() {
         if (configuration != null) {
-            return unaskedCount() > 0;
+            return unqueriedCount() > 0;
         }
         // Without a membership, assume that the user listed all servers, unless that contradicts the responses.
         return servers.size() == 1

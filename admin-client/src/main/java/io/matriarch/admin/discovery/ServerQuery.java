@@ -159,7 +159,9 @@ final class ServerQuery {
                     tookMicros / 2 + 1000,
                     warnings,
                     keeper(fields),
-                    needsMetrics ? tree(askMore(address, "srvr", ": "), askMore(address, "mntr", "\t")) : tree(sizes));
+                    needsMetrics
+                            ? tree(queryFields(address, "srvr", ": "), queryFields(address, "mntr", "\t"))
+                            : tree(sizes));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
@@ -212,30 +214,30 @@ final class ServerQuery {
 
     private ServerReport querySrvr(
             Address address, @Nullable Long sid, List<String> warnings, Map<String, String> sizes) throws IOException {
-        Map<String, String> told = lines(FourLetterWord.ask(network, address, "srvr"), ": ");
-        Map<String, String> more = askMore(address, "mntr", "\t");
-        Map<String, String> conf = sid == null ? askMore(address, "conf", "=") : Map.of();
-        String mode = told.getOrDefault("Mode", "");
+        Map<String, String> srvrFields = lines(FourLetterWord.ask(network, address, "srvr"), ": ");
+        Map<String, String> more = queryFields(address, "mntr", "\t");
+        Map<String, String> conf = sid == null ? queryFields(address, "conf", "=") : Map.of();
+        String mode = srvrFields.getOrDefault("Mode", "");
         boolean isStandalone = mode.equals("standalone");
         PeerState role = MODES.get(mode);
-        Zxid zxid = zxid(told.getOrDefault("Zxid", ""));
+        Zxid zxid = zxid(srvrFields.getOrDefault("Zxid", ""));
         return new ServerReport(
                 address,
                 sid != null ? sid : number(conf.get("serverId")),
                 null,
-                told.getOrDefault("Zookeeper version", "?").split(",")[0],
+                srvrFields.getOrDefault("Zookeeper version", "?").split(",")[0],
                 role == null && !isStandalone ? PeerState.LOOKING : role,
                 role != null || isStandalone,
                 zxid.epoch(),
                 zxid,
-                (int) Math.max(0, orZero(number(told.get("Connections"))) - 1),
+                (int) Math.max(0, orZero(number(srvrFields.get("Connections"))) - 1),
                 force(more),
                 null,
                 0,
                 0,
                 List.copyOf(warnings),
                 null,
-                sizes.containsKey("znodes") ? tree(sizes) : tree(told, more));
+                sizes.containsKey("znodes") ? tree(sizes) : tree(srvrFields, more));
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {
@@ -256,7 +258,7 @@ final class ServerQuery {
                         number(mntr.get("zk_matriarch_tree_heap_limit_bytes")));
     }
 
-    private Map<String, String> askMore(Address address, String word, String separator) {
+    private Map<String, String> queryFields(Address address, String word, String separator) {
         try {
             return lines(FourLetterWord.ask(network, address, word), separator);
         } catch (IOException e) {

@@ -71,14 +71,14 @@ final class Clocks {
     }
 
     private void read(Collection<ServerEpisode> terms) {
-        Map<SentVote, Long> told = new HashMap<>();
+        Map<SentVote, Long> sentAt = new HashMap<>();
         for (ServerEpisode term : terms) {
             for (TimedEvent moment : term.moments()) {
                 if (moment.event() instanceof JournalEntry.Told word) {
                     SentVote key = new SentVote(moment.sid(), word.to().value(), word.state(), word.vote());
                     // A vote may be sent several times. Use the first send time, because no copy was received before
                     // it.
-                    told.merge(key, moment.micros(), Math::min);
+                    sentAt.merge(key, moment.micros(), Math::min);
                 }
             }
         }
@@ -86,7 +86,7 @@ final class Clocks {
             for (TimedEvent moment : term.moments()) {
                 if (moment.event() instanceof TraceEvent.VoteReceived word) {
                     SentVote key = new SentVote(word.from().value(), moment.sid(), word.state(), word.vote());
-                    Long at = told.get(key);
+                    Long at = sentAt.get(key);
                     if (at != null) {
                         least.merge(new Direction(key.from(), key.to()), moment.micros() - at, Math::min);
                     }

@@ -25,7 +25,7 @@ final class DiagramJson {
         DiagramJson drawing = new DiagramJson(election, root);
         drawing.lanes();
         drawing.ballots();
-        drawing.heard();
+        drawing.received();
         drawing.compared();
     }
 
@@ -46,7 +46,7 @@ final class DiagramJson {
                 states.addObject()
                         .put("fromMicros", interval.fromMicros())
                         .put("toMicros", interval.toMicros())
-                        .put("doing", interval.doing().name().toLowerCase(Locale.ROOT));
+                        .put("doing", interval.state().name().toLowerCase(Locale.ROOT));
             }
         }
     }
@@ -71,16 +71,16 @@ final class DiagramJson {
         return event instanceof TraceEvent.VoteChanged changed ? changed.to() : null;
     }
 
-    private void heard() {
-        ArrayNode heard = root.putArray("heard");
+    private void received() {
+        ArrayNode received = root.putArray("heard");
         for (ServerEpisode term : election.participants()) {
             List<TimedEvent> moments = term.search();
-            for (int i = 0; i < moments.size() && heard.size() < MAX_ARROWS; i++) {
+            for (int i = 0; i < moments.size() && received.size() < MAX_ARROWS; i++) {
                 TimedEvent moment = moments.get(i);
                 if (moment.event() instanceof TraceEvent.VoteReceived word && word.state() == PeerState.LOOKING) {
-                    TimedEvent told = Timeline.told(election, moment, word);
-                    heard.addObject()
-                            .put("castMicros", told == null ? null : Math.min(told.micros(), moment.micros()))
+                    TimedEvent sent = Timeline.sendOf(election, moment, word);
+                    received.addObject()
+                            .put("castMicros", sent == null ? null : Math.min(sent.micros(), moment.micros()))
                             .put("from", word.from().value())
                             .put("atMicros", moment.micros())
                             .put("server", moment.sid())

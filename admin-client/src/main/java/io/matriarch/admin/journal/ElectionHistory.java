@@ -18,7 +18,7 @@ public final class ElectionHistory {
     private final List<Journal> journals = new ArrayList<>();
     private final List<Election> elections;
     private final JsonMapper mapper = new JsonMapper();
-    private final ExplainJson story = new ExplainJson();
+    private final ExplainJson explanation = new ExplainJson();
 
     private ElectionHistory(Collection<String> answers) {
         for (String answer : answers) {
@@ -60,7 +60,7 @@ public final class ElectionHistory {
         for (Election election : elections) {
             if (idOf(election).equals(id)) {
                 ObjectNode node = headline(election);
-                node.setAll(story.node(election));
+                node.setAll(explanation.node(election));
                 node.put("voters", election.roster().voters().size());
                 DiagramJson.into(node, election);
                 return node;
@@ -81,7 +81,7 @@ public final class ElectionHistory {
                 .put("how", change.how())
                 .put("atMicros", zero)
                 .put("tookMicros", established == null ? null : established - zero)
-                .put("say", change.say(election))
+                .put("say", change.describe(election))
                 .put("means", change.means(election));
     }
 

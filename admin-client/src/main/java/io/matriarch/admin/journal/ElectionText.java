@@ -62,7 +62,7 @@ public final class ElectionText {
         if (!election.isJoinOnly() && !text.phases.isEmpty()) {
             text.phaseTable();
         }
-        text.story();
+        text.events();
         text.votes();
         text.clocks();
         return text.lines;
@@ -91,16 +91,16 @@ public final class ElectionText {
             lines.addAll(WordWrap.withPrefix("  ", duration(), width));
         }
         lines.add("");
-        labelled("Trigger", String.join(" ", reasons.trigger()));
-        labelled("Quorum", reasons.quorumSentence());
-        labelled("Wait", reasons.waitSentence());
+        labeled("Trigger", String.join(" ", reasons.trigger()));
+        labeled("Quorum", reasons.quorumSentence());
+        labeled("Wait", reasons.waitSentence());
         String label = "Others";
         for (Reasons.Other other : reasons.others()) {
-            labelled(label, "server " + other.sid() + ": " + other.reason() + ".");
+            labeled(label, "server " + other.sid() + ": " + other.reason() + ".");
             label = "";
         }
         for (ServerEpisode term : election.later()) {
-            labelled("Later", later(term));
+            labeled("Later", later(term));
         }
     }
 
@@ -132,7 +132,7 @@ public final class ElectionText {
                 : outage;
     }
 
-    private void labelled(String label, String text) {
+    private void labeled(String label, String text) {
         lines.addAll(WordWrap.withPrefix(String.format(Locale.ROOT, "  %-" + LABEL_WIDTH + "s", label), text, width));
     }
 
@@ -160,10 +160,10 @@ public final class ElectionText {
 
     // --- events ----------------------------------------------------------------------------------------------------
 
-    private void story() {
+    private void events() {
         lines.add("");
         lines.add(String.format(Locale.ROOT, "  %9s  server", "ms"));
-        List<TimedEvent> moments = told(election);
+        List<TimedEvent> moments = shownEvents(election);
         moments.stream().limit(MAX_LINES).forEach(moment -> {
             String head = String.format(
                     Locale.ROOT, "  %9s  %-6d  ", Instants.offset(moment.micros() - zeroMicros), moment.sid());
@@ -174,7 +174,7 @@ public final class ElectionText {
     }
 
     /** Returns the events to show: the end of the previous leader, the election, synchronization and the first write. */
-    static List<TimedEvent> told(Election election) {
+    static List<TimedEvent> shownEvents(Election election) {
         List<TimedEvent> moments = new ArrayList<>(election.moments());
         for (ServerEpisode term : election.before()) {
             term.service().stream()
@@ -216,15 +216,15 @@ public final class ElectionText {
                     Long.toString(row.sid()),
                     row.what(),
                     Long.toString(vote.round()),
-                    isOfNobody(vote.leader()) ? "-" : Long.toString(vote.peerEpoch()),
-                    isOfNobody(vote.leader()) ? "-" : JournalEventText.zxid(vote.zxid()),
-                    isOfNobody(vote.leader()) ? "-" : vote.leader().toString(),
+                    isAbstention(vote.leader()) ? "-" : Long.toString(vote.peerEpoch()),
+                    isAbstention(vote.leader()) ? "-" : JournalEventText.zxid(vote.zxid()),
+                    isAbstention(vote.leader()) ? "-" : vote.leader().toString(),
                     row.why()));
         });
         more(rows.size());
     }
 
-    private static boolean isOfNobody(ServerId leader) {
+    private static boolean isAbstention(ServerId leader) {
         return leader.value() == Long.MIN_VALUE;
     }
 
@@ -249,7 +249,7 @@ public final class ElectionText {
         String apart =
                 election.offsets().entrySet().stream().map(ElectionText::clock).collect(Collectors.joining(", "));
         lines.add("");
-        labelled("Clocks", "aligned using the timestamps of exchanged votes: " + apart + ".");
+        labeled("Clocks", "aligned using the timestamps of exchanged votes: " + apart + ".");
     }
 
     private static String clock(Map.Entry<Long, Clocks.Offset> entry) {

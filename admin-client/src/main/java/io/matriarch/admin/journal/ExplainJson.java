@@ -35,9 +35,9 @@ public final class ExplainJson {
                     .put("fromMicros", phase.fromMicros())
                     .put("toMicros", phase.toMicros());
         }
-        ArrayNode story = root.putArray("story");
-        for (TimedEvent moment : ElectionText.told(election)) {
-            story.addObject()
+        ArrayNode events = root.putArray("story");
+        for (TimedEvent moment : ElectionText.shownEvents(election)) {
+            events.addObject()
                     .put("atMicros", moment.micros())
                     .put("server", moment.sid())
                     .put("text", JournalEventText.of(moment.sid(), moment.event()));

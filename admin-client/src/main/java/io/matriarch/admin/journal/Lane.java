@@ -20,22 +20,22 @@ final class Lane {
         DOWN("#ffffff", "not running"),
         UNKNOWN("#ececec", "no journal available");
 
-        final String colour;
+        final String color;
         final String words;
 
-        State(String colour, String words) {
-            this.colour = colour;
+        State(String color, String words) {
+            this.color = color;
             this.words = words;
         }
     }
 
-    record Interval(long fromMicros, long toMicros, State doing) {}
+    record Interval(long fromMicros, long toMicros, State state) {}
 
     private final Election election;
     private final long sid;
     private final long endMicros;
     private final List<Interval> intervals = new ArrayList<>();
-    private State doing = State.UNKNOWN;
+    private State state = State.UNKNOWN;
     private long sinceMicros;
 
     private Lane(Election election, long sid, long fromMicros, long endMicros) {
@@ -60,18 +60,18 @@ final class Lane {
         TimedEvent stop = stop();
         boolean wasLeading = Long.valueOf(sid).equals(Phase.previousLeader(election));
         if (term != null) {
-            doing = term.isStart() ? State.DOWN : wasLeading ? State.LEADING : served();
+            state = term.isStart() ? State.DOWN : wasLeading ? State.LEADING : served();
             term.moments().forEach(this::take);
         } else if (stop != null || late != null || wasLeading) {
-            doing = wasLeading ? State.LEADING : State.FOLLOWING;
+            state = wasLeading ? State.LEADING : State.FOLLOWING;
             Long lastSign = Phase.lastSignMicros(election);
             change(stop != null ? stop.micros() : lastSign == null ? sinceMicros : lastSign, State.DOWN);
         }
         if (late != null) {
             late.moments().forEach(this::take);
         }
-        change(endMicros, doing);
-        intervals.add(new Interval(sinceMicros, endMicros, doing));
+        change(endMicros, state);
+        intervals.add(new Interval(sinceMicros, endMicros, state));
         intervals.removeIf(interval -> interval.toMicros() <= interval.fromMicros());
     }
 
@@ -95,7 +95,7 @@ final class Lane {
         } else if (event instanceof JournalEntry.Stopped) {
             change(moment.micros(), State.DOWN);
         } else if (event instanceof TraceEvent.PhaseEntered entered) {
-            change(moment.micros(), doingIn(entered.phase()));
+            change(moment.micros(), stateIn(entered.phase()));
         } else if (event instanceof TraceEvent.LeaderEstablished) {
             change(moment.micros(), State.LEADING);
         } else if (event instanceof TraceEvent.RoleChanged changed && changed.to() == PeerState.LOOKING) {
@@ -103,7 +103,7 @@ final class Lane {
         }
     }
 
-    private State doingIn(String phase) {
+    private State stateIn(String phase) {
         return switch (phase) {
             case "discovery" -> State.DISCOVERY;
             case "synchronization" -> State.SYNCHRONIZATION;
@@ -113,10 +113,10 @@ final class Lane {
 
     private void change(long atMicros, State next) {
         long at = Math.min(Math.max(atMicros, sinceMicros), endMicros);
-        if (next != doing) {
-            intervals.add(new Interval(sinceMicros, at, doing));
+        if (next != state) {
+            intervals.add(new Interval(sinceMicros, at, state));
             sinceMicros = at;
-            doing = next;
+            state = next;
         }
     }
 }

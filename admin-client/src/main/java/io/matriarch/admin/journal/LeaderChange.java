@@ -46,7 +46,7 @@ record LeaderChange(@Nullable Long before, @Nullable Long leader, String how) {
     }
 
     /** Returns a headline that names the leader and the cause of the change. */
-    String say(Election election) {
+    String describe(Election election) {
         if (election.establishedMicros() == null) {
             return "No leader has been elected yet.";
         }

@@ -148,11 +148,11 @@ record ServerEpisode(
         }
     }
 
-    /** Returns the last non-null result of applying {@code look} to the events, or null. */
-    <T> @Nullable T last(Function<Record, @Nullable T> look) {
+    /** Returns the last non-null result of applying {@code extractor} to the events, or null. */
+    <T> @Nullable T last(Function<Record, @Nullable T> extractor) {
         T found = null;
         for (TimedEvent moment : moments) {
-            T here = look.apply(moment.event());
+            T here = extractor.apply(moment.event());
             found = here == null ? found : here;
         }
         return found;

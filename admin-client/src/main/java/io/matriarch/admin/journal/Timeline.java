@@ -136,7 +136,7 @@ public final class Timeline {
         svg.text(20, y + 50, role, "font-size=\"11\" fill=\"#555\"");
         for (Lane.Interval interval : Lane.of(election, sid, fromMicros, toMicros)) {
             double x = scale.at(interval.fromMicros());
-            String fill = interval.doing() == Lane.State.DOWN ? "url(#none)" : interval.doing().colour;
+            String fill = interval.state() == Lane.State.DOWN ? "url(#none)" : interval.state().color;
             svg.rect(
                     x,
                     y + 28,
@@ -187,8 +187,8 @@ public final class Timeline {
         }
     }
 
-    private void inMark(double x, double y, String letter, String colour) {
-        svg.text(x, y + 4, letter, "text-anchor=\"middle\" font-size=\"11\" fill=\"" + colour + "\"");
+    private void inMark(double x, double y, String letter, String color) {
+        svg.text(x, y + 4, letter, "text-anchor=\"middle\" font-size=\"11\" fill=\"" + color + "\"");
     }
 
     private static String nameOf(TraceEvent.Vote vote) {
@@ -210,22 +210,22 @@ public final class Timeline {
     }
 
     /** Returns whether this notification made the receiver change its vote. */
-    static boolean changesVote(List<TimedEvent> moments, int heard, TraceEvent.VoteReceived word) {
-        return heard + 1 < moments.size()
-                && moments.get(heard + 1).event() instanceof TraceEvent.VoteChanged changed
+    static boolean changesVote(List<TimedEvent> moments, int received, TraceEvent.VoteReceived word) {
+        return received + 1 < moments.size()
+                && moments.get(received + 1).event() instanceof TraceEvent.VoteChanged changed
                 && changed.because().equals(word.from());
     }
 
     @SuppressWarnings("NullAway") // predates the check
-    private void arrow(TimedEvent heard, TraceEvent.VoteReceived word, boolean isTurning) {
-        double x = scale.at(heard.micros());
+    private void arrow(TimedEvent received, TraceEvent.VoteReceived word, boolean isTurning) {
+        double x = scale.at(received.micros());
         if (x > WIDTH - RIGHT) {
             return;
         }
-        TimedEvent told = told(election, heard, word);
-        double fromX = told == null ? x : Math.min(scale.at(told.micros()), x);
+        TimedEvent sent = sendOf(election, received, word);
+        double fromX = sent == null ? x : Math.min(scale.at(sent.micros()), x);
         double from = lanes.get(word.from().value()) + 28 + BAR / 2;
-        double to = lanes.get(heard.sid()) + 28 + BAR / 2;
+        double to = lanes.get(received.sid()) + 28 + BAR / 2;
         double edge = from < to ? BAR / 2 : -BAR / 2;
         String style = isTurning ? "stroke=\"#c77700\" stroke-width=\"1.8\"" : "stroke=\"#999\" stroke-width=\"0.8\"";
         String dashes = word.state() == PeerState.LOOKING ? "" : " stroke-dasharray=\"3 2\"";
@@ -234,21 +234,21 @@ public final class Timeline {
     }
 
     /** Returns the sender's entry for a received vote, or null if the sender has no journal. */
-    static @Nullable TimedEvent told(Election election, TimedEvent heard, TraceEvent.VoteReceived word) {
+    static @Nullable TimedEvent sendOf(Election election, TimedEvent received, TraceEvent.VoteReceived word) {
         ServerEpisode term = election.participant(word.from().value());
         if (term == null) {
             return null;
         }
-        TimedEvent told = null;
+        TimedEvent sent = null;
         for (TimedEvent moment : term.moments()) {
-            boolean isIt = moment.event() instanceof JournalEntry.Told one
-                    && one.to().value() == heard.sid()
+            boolean isMatch = moment.event() instanceof JournalEntry.Told one
+                    && one.to().value() == received.sid()
                     && one.state() == word.state()
                     && one.vote().equals(word.vote())
-                    && (told == null || moment.micros() <= heard.micros());
-            told = isIt ? moment : told;
+                    && (sent == null || moment.micros() <= received.micros());
+            sent = isMatch ? moment : sent;
         }
-        return told;
+        return sent;
     }
 
     // --- legend and notes ------------------------------------------------------------------------------------------
@@ -256,15 +256,15 @@ public final class Timeline {
     private double legend(double top) {
         double x = LEFT - 90;
         double y = top;
-        for (Lane.State doing : Lane.State.values()) {
-            if (x + 40 + 6.6 * doing.words.length() > WIDTH) {
+        for (Lane.State state : Lane.State.values()) {
+            if (x + 40 + 6.6 * state.words.length() > WIDTH) {
                 x = LEFT - 90;
                 y += 24;
             }
-            String fill = doing == Lane.State.DOWN ? "url(#none)" : doing.colour;
+            String fill = state == Lane.State.DOWN ? "url(#none)" : state.color;
             svg.rect(x, y - 10, 22, 12, "fill=\"" + fill + "\" stroke=\"#777\" stroke-width=\"0.5\"");
-            svg.text(x + 28, y, doing.words, "font-size=\"12\"");
-            x += 46 + 6.6 * doing.words.length();
+            svg.text(x + 28, y, state.words, "font-size=\"12\"");
+            x += 46 + 6.6 * state.words.length();
         }
         y += 26;
         x = LEFT - 90;

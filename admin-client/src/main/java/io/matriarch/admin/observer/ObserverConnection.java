@@ -98,8 +98,9 @@ public final class ObserverConnection implements Closeable {
 
     /** Exchanges OBSERVERINFO and LEADERINFO. The observer reports no epoch and no ensemble ID, so that the leader adopts neither. */
     private void introduce(long ownId) throws IOException {
-        LearnerInfo us = new LearnerInfo(new ServerId(ownId), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.IDENTIFIES);
-        socket.send(QuorumPacket.of(PacketType.OBSERVERINFO, 0, us.encode()));
+        LearnerInfo ownInfo =
+                new LearnerInfo(new ServerId(ownId), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.IDENTIFIES);
+        socket.send(QuorumPacket.of(PacketType.OBSERVERINFO, 0, ownInfo.encode()));
         QuorumPacket answer = socket.read();
         if (answer.type() != PacketType.LEADERINFO) {
             throw new MalformedException("expected LEADERINFO but received " + PacketType.name(answer.type()));

@@ -58,7 +58,7 @@ public record RestartPlan(List<Long> order) {
                 absent.add(server.name() + " does not report its id");
             }
         }
-        absent.addAll(ensemble.unaskedInWords());
+        absent.addAll(ensemble.describeUnqueried());
         if (ensemble.leader() == null) {
             absent.add(ensemble.isLedByAnother() ? "the leader was not reached" : "there is no leader");
         }

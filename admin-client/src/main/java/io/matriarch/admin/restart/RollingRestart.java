@@ -20,13 +20,13 @@ public final class RollingRestart {
 
     private static final String REFUSED = "refused: ";
 
-    private final Operations around;
+    private final Operations operations;
     private final Consumer<String> steps;
 
     /** The external operations that a rolling restart needs. */
     public interface Operations {
         /** Queries the current state of the ensemble. */
-        EnsembleReport look();
+        EnsembleReport query();
 
         /** Restarts a server and returns the exit status of the restart command. */
         int restart(ServerReport server) throws IOException, InterruptedException;
@@ -39,8 +39,8 @@ public final class RollingRestart {
     }
 
     /** {@code steps} receives a description of each step. */
-    public RollingRestart(Operations around, Consumer<String> steps) {
-        this.around = around;
+    public RollingRestart(Operations operations, Consumer<String> steps) {
+        this.operations = operations;
         this.steps = steps;
     }
 
@@ -57,12 +57,12 @@ public final class RollingRestart {
     }
 
     private boolean restart(long sid) throws IOException, InterruptedException {
-        EnsembleReport before = around.look();
+        EnsembleReport before = operations.query();
         if (before.server(sid) != null && !isSafe(before, sid)) {
             steps.accept("waiting until server " + sid + " is safe to stop: "
                     + SafeToStop.of(before, Objects.requireNonNull(before.server(sid)))
                             .reason());
-            before = lookUntil(report -> isSafe(report, sid));
+            before = pollUntil(report -> isSafe(report, sid));
         }
         ServerReport server = before.server(sid);
         if (server == null || !isSafe(before, sid)) {
@@ -76,7 +76,7 @@ public final class RollingRestart {
             server = Objects.requireNonNullElse(handOver(before, server).server(sid), server);
         }
         steps.accept("restarting server " + sid + " at " + server.address());
-        int exit = around.restart(server);
+        int exit = operations.restart(server);
         if (exit != 0) {
             steps.accept("the restart of server " + sid + " failed with exit status " + exit);
             return false;
@@ -109,10 +109,10 @@ public final class RollingRestart {
             return before;
         }
         for (ServerReport next : successors) {
-            String answer = around.handOver(leader, next);
+            String answer = operations.handOver(leader, next);
             steps.accept(leader.name() + " was asked to transfer leadership: " + answer);
             if (answer.startsWith(DONE)) {
-                return lookUntilHandedOver(leader);
+                return awaitTransfer(leader);
             } else if (!answer.startsWith(REFUSED)) {
                 return before;
             }
@@ -120,15 +120,15 @@ public final class RollingRestart {
         return before;
     }
 
-    private EnsembleReport lookUntilHandedOver(ServerReport leader) throws InterruptedException {
-        return lookUntil(report -> report.leader() != null
+    private EnsembleReport awaitTransfer(ServerReport leader) throws InterruptedException {
+        return pollUntil(report -> report.leader() != null
                 && !Objects.equals(report.leader().sid(), leader.sid())
                 && isSafe(report, Objects.requireNonNull(leader.sid())));
     }
 
     private boolean isBack(ServerReport before) throws InterruptedException {
         long sid = Objects.requireNonNull(before.sid());
-        EnsembleReport after = lookUntil(report -> isBackIn(report, before));
+        EnsembleReport after = pollUntil(report -> isBackIn(report, before));
         if (isBackIn(after, before)) {
             ServerReport server = Objects.requireNonNull(after.server(sid));
             steps.accept(
@@ -162,10 +162,10 @@ public final class RollingRestart {
         return now != null && then != null && now.startedMicros() == then.startedMicros();
     }
 
-    private EnsembleReport lookUntil(Predicate<EnsembleReport> isDone) throws InterruptedException {
-        EnsembleReport report = around.look();
-        for (int attempt = 1; !isDone.test(report) && around.await(attempt); attempt++) {
-            report = around.look();
+    private EnsembleReport pollUntil(Predicate<EnsembleReport> isDone) throws InterruptedException {
+        EnsembleReport report = operations.query();
+        for (int attempt = 1; !isDone.test(report) && operations.await(attempt); attempt++) {
+            report = operations.query();
         }
         return report;
     }

@@ -62,13 +62,13 @@ public record SafeToStop(boolean isSafe, String reason) {
     private static String missing(EnsembleReport ensemble, ServerReport server) {
         List<String> absent = new ArrayList<>(ensemble.servers().stream()
                 .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !one.isServing())
-                .map(one -> one.name() + (one.failure() == null ? " is " + doing(one) : " does not respond"))
+                .map(one -> one.name() + (one.failure() == null ? " is " + activityOf(one) : " does not respond"))
                 .toList());
-        absent.addAll(ensemble.unaskedInWords());
+        absent.addAll(ensemble.describeUnqueried());
         return absent.isEmpty() ? "the ensemble has too few voters" : String.join(", ", absent);
     }
 
-    private static String doing(ServerReport server) {
+    private static String activityOf(ServerReport server) {
         boolean isJoining = server.role() == PeerState.FOLLOWING || server.role() == PeerState.LEADING;
         return isJoining ? "synchronizing" : "looking for a leader";
     }

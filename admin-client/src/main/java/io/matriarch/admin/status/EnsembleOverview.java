@@ -126,9 +126,9 @@ public final class EnsembleOverview {
         List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream()
                 .map(warning -> warning.replace(", or use --config", "")) // the console has no such option
                 .toList();
-        FaultTolerance seats = seats();
-        ObjectNode root = verdict(HealthSummary.of(ensemble, seats, concerns));
-        seats(root.putObject("seats"), seats);
+        FaultTolerance tolerance = tolerance();
+        ObjectNode root = verdict(HealthSummary.of(ensemble, tolerance, concerns));
+        tolerance(root.putObject("seats"), tolerance);
         root.setAll(new StatusJson().node(ensemble, forecast, concerns));
         return root;
     }
@@ -141,11 +141,11 @@ public final class EnsembleOverview {
                 .put("level", verdict.level());
     }
 
-    private static void seats(ObjectNode node, FaultTolerance seats) {
-        node.put("voters", seats.voters()).put("needed", seats.needed()).put("mayFail", seats.mayFail());
+    private static void tolerance(ObjectNode node, FaultTolerance tolerance) {
+        node.put("voters", tolerance.voters()).put("needed", tolerance.needed()).put("mayFail", tolerance.mayFail());
     }
 
-    private FaultTolerance seats() {
+    private FaultTolerance tolerance() {
         if (ensemble.isStandalone()) {
             return FaultTolerance.ofMajority(1, 1);
         }
@@ -163,15 +163,15 @@ public final class EnsembleOverview {
 
     /** Returns the members, the quorum size, and the effect on the quorum of removing or promoting each member. */
     public ObjectNode members() {
-        FaultTolerance now = seats();
+        FaultTolerance now = tolerance();
         ObjectNode root = verdict(HealthSummary.ofMembers(ensemble, now));
-        seats(root.putObject("seats"), now);
+        tolerance(root.putObject("seats"), now);
         Configuration members = ensemble.configuration();
         QuorumGroups groups = members == null ? null : members.groups();
         root.put("version", members == null ? null : Hex.of(members.version()));
         root.put("rule", groups == null ? "majority" : "groups");
         root.put("hasQuorum", isLed());
-        root.put("notAskedCount", ensemble.unaskedCount());
+        root.put("notAskedCount", ensemble.unqueriedCount());
         root.put("whyNoRestart", whyNoRestart());
         ArrayNode all = root.putArray("members");
         for (ServerReport server : ensemble.servers()) {
@@ -216,7 +216,7 @@ public final class EnsembleOverview {
 
     private static void after(ObjectNode node, String name, @Nullable Configuration next) {
         if (next != null) {
-            seats(node.putObject(name), FaultTolerance.of(next));
+            tolerance(node.putObject(name), FaultTolerance.of(next));
         }
     }
 

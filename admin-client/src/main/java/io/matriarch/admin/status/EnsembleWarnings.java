@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Derives the warnings for an operator from an ensemble report. Each warning gives the server, the problem and the fix. */
 public final class EnsembleWarnings {
     /** The median fsync latency above which a warning is given. A slow fsync delays every write. */
-    private static final long SLOW_FORCE_MICROS = 50_000;
+    private static final long SLOW_FSYNC_MICROS = 50_000;
 
-    private static final long VERY_SLOW_FORCE_MICROS = 1_000_000;
+    private static final long VERY_SLOW_FSYNC_MICROS = 1_000_000;
     private static final long CLOCKS_APART_MICROS = 500_000;
     private static final Pattern RELEASE = Pattern.compile("^(\\d+)\\.(\\d+)\\.(\\d+).*");
 
@@ -107,8 +107,8 @@ public final class EnsembleWarnings {
                 found.add(server.name() + " is standalone and not a member of this ensemble");
             }
         }
-        boolean isOne = ensemble.unaskedCount() == ensemble.unasked().size();
-        for (String unasked : ensemble.unaskedInWords()) {
+        boolean isOne = ensemble.unqueriedCount() == ensemble.unasked().size();
+        for (String unasked : ensemble.describeUnqueried()) {
             found.add(unasked + ": add " + (isOne ? "its client address" : "their client addresses")
                     + " to --servers, or use --config");
         }
@@ -129,7 +129,7 @@ public final class EnsembleWarnings {
                 .filter(warning -> !LeaseWait.isWarning(warning))
                 .forEach(warning -> found.add(server.name() + ": " + warning));
         ServerReport.FsyncLatency force = server.force();
-        if (force != null && (force.medianMicros() > SLOW_FORCE_MICROS || force.maxMicros() > VERY_SLOW_FORCE_MICROS)) {
+        if (force != null && (force.medianMicros() > SLOW_FSYNC_MICROS || force.maxMicros() > VERY_SLOW_FSYNC_MICROS)) {
             found.add(server.name() + " has an fsync latency of " + millis(force.medianMicros()) + " ms, with a"
                     + " maximum of "
                     + millis(force.maxMicros()) + " ms: put dataLogDir on a dedicated disk");

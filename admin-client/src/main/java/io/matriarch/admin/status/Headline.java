@@ -45,7 +45,7 @@ public final class Headline {
         if (ensemble.configuration() == null) {
             return serving + " of the " + ensemble.voterCount() + " listed voters serving";
         }
-        int unasked = ensemble.unaskedCount();
+        int unasked = ensemble.unqueriedCount();
         int observers = ensemble.configuration().members().size()
                 - ensemble.configuration().participants().size();
         return serving + " of " + ensemble.voterCount() + " voters serving"

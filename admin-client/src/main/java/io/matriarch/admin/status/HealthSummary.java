@@ -18,7 +18,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
     private static final List<String> NUMBERS = List.of(
             "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve");
 
-    static HealthSummary of(EnsembleReport ensemble, FaultTolerance seats, List<String> concerns) {
+    static HealthSummary of(EnsembleReport ensemble, FaultTolerance tolerance, List<String> concerns) {
         if (ensemble.isUnreachable()) {
             int asked = ensemble.servers().size();
             return new HealthSummary(
@@ -39,12 +39,12 @@ record HealthSummary(String say, String means, @Nullable String level) {
         if (isLed && hasUnknownMembers(ensemble)) {
             return partial(ensemble, concerns);
         }
-        return leader == null ? leaderless(ensemble, seats) : led(ensemble, leader, seats, concerns);
+        return leader == null ? leaderless(ensemble, tolerance) : led(ensemble, leader, tolerance, concerns);
     }
 
     /** Summarizes the fault tolerance, for the Members view. */
-    static HealthSummary ofMembers(EnsembleReport ensemble, FaultTolerance seats) {
-        String rule = "A write needs " + number(seats.needed()) + " of " + number(seats.voters()) + " voters.";
+    static HealthSummary ofMembers(EnsembleReport ensemble, FaultTolerance tolerance) {
+        String rule = "A write needs " + number(tolerance.needed()) + " of " + number(tolerance.voters()) + " voters.";
         boolean isLed = ensemble.leader() != null || ensemble.isLedByAnother();
         if (isLed && hasUnknownMembers(ensemble)) {
             return new HealthSummary(
@@ -53,9 +53,9 @@ record HealthSummary(String say, String means, @Nullable String level) {
                     null);
         } else if (!isLed && !ensemble.isStandalone() && ensemble.configuration() == null) {
             return new HealthSummary("No responding server has a leader.", "The membership is unknown.", "bad");
-        } else if (seats.mayFail() >= 0) {
-            boolean isReduced = seats.mayFail() < seats.voters() - seats.needed();
-            return new HealthSummary(capital(spare(seats)) + ".", rule, isReduced ? "warn" : null);
+        } else if (tolerance.mayFail() >= 0) {
+            boolean isReduced = tolerance.mayFail() < tolerance.voters() - tolerance.needed();
+            return new HealthSummary(capital(spare(tolerance)) + ".", rule, isReduced ? "warn" : null);
         }
         return isLed
                 ? new HealthSummary("Too few voters respond.", rule, "warn")
@@ -69,7 +69,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
         String leads = leader != null
                 ? capital(leader.name()) + " leads. "
                 : follower != null ? "Server " + follower.leader() + " leads. " : "There is a leader. ";
-        boolean hasProblem = concerns.size() > ensemble.unaskedInWords().size();
+        boolean hasProblem = concerns.size() > ensemble.describeUnqueried().size();
         return new HealthSummary(
                 hasProblem ? "Needs attention." : "Serving.", leads + unqueried(ensemble), hasProblem ? "warn" : null);
     }
@@ -84,13 +84,13 @@ record HealthSummary(String say, String means, @Nullable String level) {
         if (ensemble.configuration() == null) {
             return "The other members are unknown.";
         }
-        int count = ensemble.unaskedCount();
+        int count = ensemble.unqueriedCount();
         return count == 1
                 ? "The client address of one member is unknown."
                 : "The client addresses of " + number(count) + " members are unknown.";
     }
 
-    private static HealthSummary leaderless(EnsembleReport ensemble, FaultTolerance seats) {
+    private static HealthSummary leaderless(EnsembleReport ensemble, FaultTolerance tolerance) {
         ServerReport follower = ensemble.followerReportingLeader();
         if (follower != null || ensemble.isLedByAnother()) {
             String who = follower == null ? "The leader" : "Server " + follower.leader() + " leads but";
@@ -99,20 +99,20 @@ record HealthSummary(String say, String means, @Nullable String level) {
         long there = ensemble.servers().stream()
                 .filter(server -> server.failure() == null && ensemble.isVoter(server))
                 .count();
-        String means = capital(number(there)) + " of " + number(seats.voters()) + " voters "
-                + (there == 1 ? "is" : "are") + " reachable, and " + number(seats.needed())
-                + (seats.needed() == 1 ? " is" : " are") + " needed.";
-        return ensemble.couldBeQuorum(List.of(), true) && there < seats.needed()
+        String means = capital(number(there)) + " of " + number(tolerance.voters()) + " voters "
+                + (there == 1 ? "is" : "are") + " reachable, and " + number(tolerance.needed())
+                + (tolerance.needed() == 1 ? " is" : " are") + " needed.";
+        return ensemble.couldBeQuorum(List.of(), true) && there < tolerance.needed()
                 ? new HealthSummary("No responding server has a leader.", means, "bad")
                 : new HealthSummary("No leader: writes are not possible.", means, "bad");
     }
 
     private static HealthSummary led(
-            EnsembleReport ensemble, ServerReport leader, FaultTolerance seats, List<String> concerns) {
+            EnsembleReport ensemble, ServerReport leader, FaultTolerance tolerance, List<String> concerns) {
         List<ServerReport> silent = ensemble.servers().stream()
                 .filter(server -> server.failure() != null && ensemble.isMember(server))
                 .toList();
-        String spare = spare(seats);
+        String spare = spare(tolerance);
         if (!silent.isEmpty()) {
             String names = silent.stream().map(ServerReport::name).collect(Collectors.joining(", "));
             return new HealthSummary(
@@ -127,14 +127,15 @@ record HealthSummary(String say, String means, @Nullable String level) {
     }
 
     /** Describes the fault tolerance, such as "the ensemble tolerates the failure of two of five voters". */
-    static String spare(FaultTolerance seats) {
-        int spare = seats.mayFail();
+    static String spare(FaultTolerance tolerance) {
+        int spare = tolerance.mayFail();
         if (spare <= 0) {
             return "no voter failure can be tolerated";
         }
-        boolean isWhole = spare == seats.voters() - seats.needed();
+        boolean isWhole = spare == tolerance.voters() - tolerance.needed();
         return isWhole
-                ? "the ensemble tolerates the failure of " + number(spare) + " of " + number(seats.voters()) + " voters"
+                ? "the ensemble tolerates the failure of " + number(spare) + " of " + number(tolerance.voters())
+                        + " voters"
                 : "the ensemble tolerates " + number(spare) + (spare == 1 ? " more failure" : " more failures");
     }
 

@@ -17,7 +17,7 @@ final class UnappliedTransactions {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private long bytes;
     private @Nullable String end;
-    private boolean isTakerGone;
+    private boolean isConsumerClosed;
 
     /** Creates a queue that accepts entries while it holds fewer than {@code maxBytes} bytes. */
     UnappliedTransactions(long maxBytes) {
@@ -34,13 +34,13 @@ final class UnappliedTransactions {
 
     /** Appends an entry, blocking while the queue is full. Returns false if the consumer has left. */
     synchronized boolean put(Entry entry) throws InterruptedException {
-        while (bytes >= maxBytes && !isTakerGone) {
+        while (bytes >= maxBytes && !isConsumerClosed) {
             wait();
         }
         entries.addLast(entry);
         bytes += entry.sizeBytes();
         notifyAll();
-        return !isTakerGone;
+        return !isConsumerClosed;
     }
 
     /** Marks the end of the stream and records the reason. */
@@ -51,7 +51,7 @@ final class UnappliedTransactions {
 
     /** Signals that the consumer has left. */
     synchronized void leave() {
-        isTakerGone = true;
+        isConsumerClosed = true;
         notifyAll();
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the comparisons of one {@code verify} run and combines their results. */
 public final class Verification {
     /** The maximum time to block on the next transaction before updating the progress and checking the deadline. */
-    private static final long LOOK_EVERY_NANOS = 200_000_000L;
+    private static final long POLL_EVERY_NANOS = 200_000_000L;
 
     private final MemoryObserver observer;
     private final List<Address> clientAddresses;
@@ -61,7 +61,7 @@ public final class Verification {
         while (System.nanoTime() - endNanos < 0
                 || (shadow.comparedCount() + shadow.withoutDigestCount() == 0
                         && System.nanoTime() - timeoutNanos < 0)) {
-            observer.applyNext(System.nanoTime() + LOOK_EVERY_NANOS);
+            observer.applyNext(System.nanoTime() + POLL_EVERY_NANOS);
             progress.show(() -> "followed to %s, %,d digests compared"
                     .formatted(shadow.tree().lastApplied(), shadow.comparedCount()));
         }

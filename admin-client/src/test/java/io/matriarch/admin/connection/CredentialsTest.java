@@ -21,7 +21,7 @@ class CredentialsTest {
     private Path directory;
 
     @Test
-    void secret_isWhatTheVariableOrTheFileHolds() throws IOException {
+    void secret_isReadFromAVariableOrAFile() throws IOException {
         assertThat(Credentials.parse("digest:ZK_AUTH", ENVIRONMENT).secret().asUtf8())
                 .isEqualTo("ann:se:cret");
         Path file = directory.resolve("secret");
@@ -42,7 +42,7 @@ class CredentialsTest {
         "digest,            expected SCHEME:FILE or SCHEME:VARIABLE",
         "sasl:ZK_AUTH,      --client-configuration",
     })
-    void whatIsNoSource_isRefusedWithoutTheSecret(String text, String reason) {
+    void invalidSource_isRejectedWithoutTheSecret(String text, String reason) {
         assertThatThrownBy(() -> Credentials.parse(text, ENVIRONMENT))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason)

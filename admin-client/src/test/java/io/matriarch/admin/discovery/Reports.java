@@ -8,9 +8,9 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 
-/** What servers might say of themselves. */
+/** Server reports for tests. */
 public final class Reports {
-    public static final String OURS = "3.9.5-matriarch-0.1.0";
+    public static final String MATRIARCH_VERSION = "3.9.5-matriarch-0.1.0";
     private static final String THREE =
             "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant";
 
@@ -54,7 +54,7 @@ public final class Reports {
             long sid, PeerState role, boolean isServing, long zxid, int priority, boolean stands) {
         PeerAnswer standing = new PeerAnswer(
                 new ServerId(sid),
-                OURS,
+                MATRIARCH_VERSION,
                 1000,
                 role,
                 "broadcast",
@@ -81,7 +81,7 @@ public final class Reports {
                 address(sid),
                 sid,
                 null,
-                OURS,
+                MATRIARCH_VERSION,
                 role,
                 isServing,
                 5,
@@ -98,7 +98,8 @@ public final class Reports {
     }
 
     public static ServerReport standalone() {
-        return new ServerReport(address(1), null, null, OURS, null, true, 0, new Zxid(7), 1, null, null, 0, 0);
+        return new ServerReport(
+                address(1), null, null, MATRIARCH_VERSION, null, true, 0, new Zxid(7), 1, null, null, 0, 0);
     }
 
     public static ServerReport ahead(ServerReport server, long aheadMicros) {

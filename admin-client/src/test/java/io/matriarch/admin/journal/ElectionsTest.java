@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How journals become elections: who belongs together, on which clock, and what was the reason. */
+/** Tests the analysis of journals: grouping into elections, clock alignment and reasons. */
 class ElectionsTest {
     private static final List<ServerId> VOTERS = List.of(new ServerId(1), new ServerId(2), new ServerId(3));
 
@@ -84,7 +84,7 @@ class ElectionsTest {
     }
 
     @Test
-    void serversOfOneEpochBelongTogetherWhateverTheirClocksSay() {
+    void serversAreGroupedByEpochDespiteClockSkew() {
         List<Election> elections = in(
                 one().starts(0)
                         .looks(1, 1, 7)
@@ -98,7 +98,7 @@ class ElectionsTest {
     }
 
     @Test
-    void clocksThatCannotAgreeAreLaidOnOneAnotherByTheVotesTold() {
+    void skewedClocks_areAlignedByExchangedVotes() {
         List<Election> elections = in(
                 one().starts(0)
                         .looks(1, 1, 7)
@@ -120,7 +120,7 @@ class ElectionsTest {
     }
 
     @Test
-    void clocksThatMayAgreeAreLeftAsTheyAre() {
+    void consistentClocks_areNotAdjusted() {
         List<Election> elections = in(
                 one().starts(0)
                         .looks(1, 1, 7)
@@ -137,7 +137,7 @@ class ElectionsTest {
     }
 
     @Test
-    void whoComesAfterwardsTookNoPart() {
+    void lateJoiner_isNotAParticipant() {
         Election election = in(
                         one().starts(0)
                                 .looks(1, 1, 7)
@@ -158,7 +158,7 @@ class ElectionsTest {
     }
 
     @Test
-    void whoLooksWhileTheOthersServeIsNoElection() {
+    void oneLookingServerInAServingEnsemble_isNotAnElection() {
         List<Election> elections = in(
                 one().starts(0)
                         .looks(1, 1, 7)
@@ -173,7 +173,7 @@ class ElectionsTest {
     }
 
     @Test
-    void whoLooksAndFindsNobodyIsAnElectionWithoutAnEnd() {
+    void lookingServerWithoutPeers_isAnUnfinishedElection() {
         List<Election> elections = in(one().starts(0)
                 .looks(1, 1, 7)
                 .follows(3, 2, DecisionRule.ALL_HEARD)
@@ -190,7 +190,7 @@ class ElectionsTest {
     }
 
     @Test
-    void aServerThatStopsLooksForNobody() {
+    void stoppingServer_startsNoElection() {
         List<Election> elections = in(one().starts(0)
                 .looks(1, 1, 7)
                 .follows(3, 2, DecisionRule.ALL_HEARD)
@@ -202,7 +202,7 @@ class ElectionsTest {
     }
 
     @Test
-    void theTimeWithoutALeaderBeginsWithItsLastSign() {
+    void outageStartsAtTheLeadersLastActivity() {
         Election election = in(
                         one().loses(100, 3, 30)
                                 .looks(100, 1, 7)
@@ -232,7 +232,7 @@ class ElectionsTest {
     }
 
     @Test
-    void whyNotTheOthersNamesTheFirstDifference() {
+    void reasonForLosing_namesTheFirstDifference() {
         Election election = in(
                         one().starts(0)
                                 .looks(1, 1, 5)
@@ -264,7 +264,7 @@ class ElectionsTest {
     }
 
     @Test
-    void aLeaderThatGaveUpSaysWhyItself() {
+    void leaderThatSteppedDown_suppliesTheTrigger() {
         Election election = in(
                         one().starts(0)
                                 .looks(0, 1, 7)
@@ -332,7 +332,7 @@ class ElectionsTest {
             "{\"atMicros\":1,\"kind\":\"roster\",\"sid\":1,\"version\":\"t\",\"voters\":[1],\"observers\":[]}\n";
 
     @Test
-    void tornLinesAndThoseOfOtherReleasesAreLeftOutAndSaid() throws IOException {
+    void tornAndUnknownLines_areSkippedAndReported() throws IOException {
         Journal journal = Journal.read(
                 ROSTER + "{\"atMicros\":2,\"kin\nnothing\n{\"atMicros\":3,\"kind\":\"ofTheFuture\"}\n"
                         + "{\"atMicros\":4,\"kind\":\"stopped\",\"reason\":\"x\",\"more\":7}\n{\"kind\":\"end\"}\n",
@@ -344,12 +344,12 @@ class ElectionsTest {
     }
 
     @Test
-    void anAnswerThatWasCutOffSaysSo() throws IOException {
+    void truncatedResponse_isReported() throws IOException {
         assertThat(Journal.read(ROSTER, "zk1:2181").notes()).containsExactly("returned a truncated journal");
     }
 
     @Test
-    void whatIsNoJournalIsRefusedWithWhatItSaid() {
+    void invalidJournal_isRejectedWithItsText() {
         assertThatThrownBy(() -> Journal.read("A standalone server has no elections.\n", "zk1:2181"))
                 .isInstanceOf(IOException.class)
                 .hasMessage("zk1:2181 returned no election journal; its response was: A standalone server has no"
@@ -357,7 +357,7 @@ class ElectionsTest {
     }
 
     @Test
-    void aClockThatWasSetDoesNotMoveWhatFollows() throws IOException {
+    void clockJump_doesNotShiftLaterEvents() throws IOException {
         Journal journal = Journal.read(
                 ROSTER + "{\"atMicros\":1000000,\"kind\":\"stopped\",\"reason\":\"a\"}\n"
                         + "{\"atMicros\":6000000,\"kind\":\"clockSet\",\"byMillis\":5000}\n"

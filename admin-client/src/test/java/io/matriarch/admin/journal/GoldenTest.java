@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
 
 /**
- * What recorded journals tell, to the letter; {@code -Dmatriarch.rewrite=true} writes down what they tell now, and the
+ * Compares the output for recorded journals with files. {@code -Dmatriarch.rewrite=true} rewrites the files, and the
  * diff is then to be reviewed.
  */
 class GoldenTest {
@@ -27,25 +27,25 @@ class GoldenTest {
 
     @ParameterizedTest
     @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
-    void tellsTheStoryInAHundredColumns(String name) throws IOException {
-        List<String> told = new ArrayList<>();
+    void textMatchesTheExpectedFileAt100Columns(String name) throws IOException {
+        List<String> output = new ArrayList<>();
         for (Election election : Elections.in(RecordedJournals.journals(name))) {
-            told.addAll(WordWrap.of(WhyLeads.of(election).orElse("-"), 100));
-            told.addAll(ElectionText.of(election, 100));
-            told.add("");
+            output.addAll(WordWrap.of(WhyLeads.of(election).orElse("-"), 100));
+            output.addAll(ElectionText.of(election, 100));
+            output.add("");
         }
         Path expected = RecordedJournals.directory(name).resolve("expected.txt");
         if (Boolean.getBoolean("matriarch.rewrite")) {
-            Files.write(expected, told);
+            Files.write(expected, output);
         }
 
-        assertThat(told).isEqualTo(Files.readAllLines(expected));
-        assertThat(told).allMatch(line -> line.length() <= 100).noneMatch(line -> line.endsWith(" "));
+        assertThat(output).isEqualTo(Files.readAllLines(expected));
+        assertThat(output).allMatch(line -> line.length() <= 100).noneMatch(line -> line.endsWith(" "));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
-    void tellsItInEightyColumnsToo(String name) throws IOException {
+    void textFits80Columns(String name) throws IOException {
 
         for (Election election : Elections.in(RecordedJournals.journals(name))) {
             assertThat(ElectionText.of(election, 80))
@@ -55,7 +55,7 @@ class GoldenTest {
 
     @ParameterizedTest
     @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
-    void jsonHasTheSame(String name) throws IOException {
+    void jsonMatchesTheText(String name) throws IOException {
         Election election = RecordedJournals.last(name);
         JsonNode json = new JsonMapper().readTree(new ExplainJson().of(election));
 
@@ -70,7 +70,7 @@ class GoldenTest {
 
     @ParameterizedTest
     @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
-    void pictureIsWellFormedAndHasALaneForEachServerAndStaysInItsFrame(String name) throws Exception {
+    void svgIsWellFormed_hasOneLanePerServer_andStaysInBounds(String name) throws Exception {
         String svg = Timeline.of(RecordedJournals.last(name));
 
         DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));

@@ -12,10 +12,10 @@ final class RecordedJournals {
     /** Server 3 led and was killed with SIGKILL, while clients opened sessions; it was started again. */
     static final String KILLED = "killed";
 
-    /** The same ensemble went on: server 2 led and was stopped with SIGTERM, and started again. */
+    /** The same ensemble, later: server 2 led and was stopped with SIGTERM, and started again. */
     static final String STOPPED = "stopped";
 
-    /** Server 3 was Apache's, 3.9; it led and was killed. */
+    /** Server 3 ran ZooKeeper 3.9; it led and was killed. */
     static final String MIXED = "mixed";
 
     private RecordedJournals() {}

@@ -54,7 +54,7 @@ class RollingRestartTest {
     }
 
     @Test
-    void itIsNotBegunUnlessEverybodyServes() {
+    void restartRequiresAllServersToServe() {
         assertThatThrownBy(() -> RestartPlan.of(ensemble(down(1), following(2, ZXID), leading(3, ZXID))))
                 .isInstanceOf(CannotVerifyException.class)
                 .hasMessageStartingWith("restart not started: server 1 does not respond;");
@@ -79,7 +79,7 @@ class RollingRestartTest {
         }
 
         @Override
-        public EnsembleReport look() {
+        public EnsembleReport query() {
             return reports.size() > 1 ? reports.remove() : reports.getFirst();
         }
 
@@ -103,12 +103,12 @@ class RollingRestartTest {
         }
     }
 
-    private static ServerReport apaches(long sid, PeerState role) {
+    private static ServerReport zooKeeperServer(long sid, PeerState role) {
         return apache(sid, role, "3.9.5", ZXID);
     }
 
     @Test
-    void aServerThatDoesNotComeBackEndsIt() throws Exception {
+    void serverThatDoesNotRejoin_abortsTheRestart() throws Exception {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(all, ensemble(down(1), following(2, ZXID), leading(3, ZXID)));
 
@@ -129,7 +129,7 @@ class RollingRestartTest {
     }
 
     @Test
-    void aCommandThatFailsEndsIt() throws Exception {
+    void failedCommand_abortsTheRestart() throws Exception {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(all);
         script.exit = 5;
@@ -141,7 +141,7 @@ class RollingRestartTest {
     }
 
     @Test
-    void nobodyIsStoppedWhileAnotherIsNotSynchronized() throws Exception {
+    void noServerIsStoppedWhileAnotherSynchronizes() throws Exception {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
         Script script = new Script(ensemble(following(1, ZXID), synchronizing(2), leading(3, ZXID)));
 
@@ -153,7 +153,7 @@ class RollingRestartTest {
 
     /** Members that were added in files only: the leader knows nothing of server 3 yet. */
     @Test
-    void aRefusalIsNotWaitedFor_andTheNextBestIsAsked() throws Exception {
+    void refusedTransfer_triesTheNextServerWithoutWaiting() throws Exception {
         EnsembleReport led = ensemble(leading(1, ZXID), following(2, ZXID), following(3, ZXID));
         EnsembleReport handedOver = ensemble(following(1, ZXID), leading(2, ZXID), following(3, ZXID));
         Script script = new Script(led, handedOver);
@@ -172,9 +172,11 @@ class RollingRestartTest {
     }
 
     @Test
-    void apachesServersAreTakenAtTheCommandsWordAndTheirLeaderGoesLast() throws Exception {
+    void zooKeeperServers_relyOnTheExitStatus_andTheirLeaderIsLast() throws Exception {
         EnsembleReport all = ensemble(
-                apaches(1, PeerState.LEADING), apaches(2, PeerState.FOLLOWING), apaches(3, PeerState.FOLLOWING));
+                zooKeeperServer(1, PeerState.LEADING),
+                zooKeeperServer(2, PeerState.FOLLOWING),
+                zooKeeperServer(3, PeerState.FOLLOWING));
         Script script = new Script(all);
 
         assertThat(new RollingRestart(script, new PrintWriter(out)::println).run(RestartPlan.of(all)))
@@ -190,7 +192,7 @@ class RollingRestartTest {
         try (TestEnsemble ensemble = TestEnsemble.start(3)) {
             TestServer leader = ensemble.leader();
             Real real = new Real(ensemble);
-            RestartPlan plan = RestartPlan.of(real.look());
+            RestartPlan plan = RestartPlan.of(real.query());
 
             assertThat(new RollingRestart(real, new PrintWriter(out)::println).run(plan))
                     .as("%s", out)
@@ -213,13 +215,13 @@ class RollingRestartTest {
         }
 
         @Override
-        public EnsembleReport look() {
+        public EnsembleReport query() {
             return EnsembleReport.of(new Network(null, 5000), addresses);
         }
 
         @Override
         public int restart(ServerReport server) {
-            assertThat(look().servingVoters())
+            assertThat(query().servingVoters())
                     .as("before server %s stops", server.sid())
                     .hasSize(3);
             restarted.add(server.sid());

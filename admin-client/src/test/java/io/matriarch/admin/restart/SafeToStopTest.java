@@ -14,7 +14,7 @@ import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.wire.election.PeerState;
 import org.junit.jupiter.api.Test;
 
-/** Whether the others go on, before a server is stopped. */
+/** Tests whether the ensemble keeps its quorum without one server. */
 class SafeToStopTest {
     private static final long ZXID = 0x5_0000_2000L;
 
@@ -49,7 +49,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void whoDoesNotAnswerMayStopIfTheOthersAreAQuorumOnly() {
+    void unresponsiveServer_mayStopOnlyIfTheOthersAreAQuorum() {
         assertThat(judge(ensemble(down(1), following(2, ZXID), leading(3, ZXID)), 1)
                         .isSafe())
                 .isTrue();
@@ -58,7 +58,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void noneMayStopWhileNobodyLeads() {
+    void noServerMayStopWithoutALeader() {
         assertThat(judge(ensemble(synchronizing(1), synchronizing(2), down(3)), 3))
                 .isEqualTo(
                         new SafeToStop(false, "there is no leader: stopping a server now could prevent an election"));
@@ -88,7 +88,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void weightsAreAsked() {
+    void weightsAreRespected() {
         String members = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n"
                 + "group.1=1:2:3\nweight.1=5\nweight.2=1\nweight.3=1";
         EnsembleReport report = ensemble(members, following(1, ZXID), following(2, ZXID), leading(3, ZXID));
@@ -98,7 +98,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void apachesServersCountAsOthersDo() {
+    void zooKeeperServersCountTowardTheQuorum() {
         EnsembleReport report =
                 ensemble(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID), following(2, ZXID), leading(3, ZXID));
 
@@ -106,7 +106,7 @@ class SafeToStopTest {
     }
 
     @Test
-    void whoIsInTheLeadersEpochLacksNothingOfThoseBefore() {
+    void serverInTheLeadersEpoch_hasNoLagFromEarlierEpochs() {
         ServerReport joined = following(1, 0x4_0000_0099L);
         ServerReport behind = apache(1, PeerState.FOLLOWING, "3.9.5", 0x4_0000_0099L);
         ServerReport leader = leading(3, 0x5_0000_0002L);

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What is said of an ensemble, from what its servers say. */
+/** Tests the headline, forecast and warnings that follow from server reports. */
 class StatusTest {
     private static final long ZXID = 0x5_0000_2000L;
 
@@ -43,7 +43,7 @@ class StatusTest {
     }
 
     @Test
-    void oneOfThreeTellsWhoLeads_andNobodyClaimsAnOutage() {
+    void oneServerOfThree_namesTheLeaderAndImpliesNoOutage() {
         assertThat(headline(following(1, ZXID)))
                 .isEqualTo("Server 3 leads epoch 5, according to server 1; 1 of 3 voters serving, 2 not queried");
         assertThat(concerns(following(1, ZXID)))
@@ -61,7 +61,7 @@ class StatusTest {
     }
 
     @Test
-    void apachesFollowersTellThatSomebodyLeads() {
+    void zooKeeperFollowers_implyALeader() {
         ServerReport follower = apache(1, PeerState.FOLLOWING, "3.9.5", ZXID);
         ServerReport unnamed = new ServerReport(
                 follower.address(),
@@ -90,7 +90,7 @@ class StatusTest {
     }
 
     @Test
-    void whoLooksForALeaderKnowsOnlyOfItself() {
+    void lookingServer_reportsOnlyItsOwnState() {
         assertThat(headline(synchronizing(1)))
                 .isEqualTo("No responding server has a leader; 0 of 3 voters serving, 2 not queried");
         assertThat(concerns(synchronizing(1))).noneMatch(concern -> concern.contains("writes are not possible"));
@@ -98,7 +98,7 @@ class StatusTest {
     }
 
     @Test
-    void silenceIsNoOutageAndAStandaloneServerIsHealthy() {
+    void noResponseIsNotAnOutage_andAStandaloneServerIsHealthy() {
         EnsembleReport silent = new EnsembleReport(List.of(down(1)), null);
         assertThat(Headline.of(silent)).isEqualTo("No server responded: the state of the ensemble is unknown");
         assertThat(EnsembleWarnings.of(silent, null)).containsExactly("server 1 did not respond: Connection refused");
@@ -133,7 +133,7 @@ class StatusTest {
 
     /** Votes know no preference; whoever is elected hands over. */
     @Test
-    void whoeverIsElectedHandsOverToAPreferredServer() {
+    void theWinnerTransfersLeadershipToAPreferredServer() {
         assertThat(successor(ranked(1, 9, true), ranked(2, 0, true), leading(3, ZXID)))
                 .isEqualTo(2);
         assertThat(thenLeader(ranked(1, 9, true), ranked(2, 0, true), leading(3, ZXID)))
@@ -152,7 +152,7 @@ class StatusTest {
     }
 
     @Test
-    void aHandOverIsTold() {
+    void forecastMentionsATransfer() {
         assertThat(forecast(ensemble(ranked(1, 9, true), ranked(2, 0, true), leading(3, ZXID)))
                         .text(leading(3, ZXID)))
                 .contains("server 2 would lead;")
@@ -163,7 +163,7 @@ class StatusTest {
     }
 
     @Test
-    void pastElectionsTellHowLongItTakes() {
+    void pastElectionsPredictTheFailoverTime() {
         FailoverForecast seen = new FailoverForecast(following(2, ZXID), null, List.of(8_000L, 12_340L, 250_000L), 0);
 
         assertThat(seen.text(leading(3, ZXID)))
@@ -173,7 +173,7 @@ class StatusTest {
     }
 
     @Test
-    void silenceIsMissedAfterTheLimitOfTheSlowestAndApachesKnowNoHeartbeats() {
+    void detectionTakesTheLongestTimeout_andZooKeeperHasNoHeartbeats() {
         ServerReport apacheLeads = apache(3, PeerState.LEADING, "3.9.5", ZXID);
 
         assertThat(forecast(ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID)))
@@ -185,7 +185,7 @@ class StatusTest {
     }
 
     @Test
-    void aLossThatWouldBeTheLastIsAConcern() {
+    void warnsIfOneMoreFailureLosesTheQuorum() {
         assertThat(concerns(down(1), following(2, ZXID), leading(3, ZXID)))
                 .containsExactly(
                         "the ensemble would lose its quorum if the leader failed: restore the missing voters first",
@@ -193,7 +193,7 @@ class StatusTest {
     }
 
     @Test
-    void nobodyLeadingOrSeveralAreConcerns() {
+    void warnsOfNoLeaderOrSeveral() {
         assertThat(concerns(synchronizing(1), synchronizing(2), down(3)))
                 .contains("there is no leader, so writes are not possible: run 'matriarch explain'");
         assertThat(concerns(following(1, ZXID), leading(2, ZXID), leading(3, ZXID)))
@@ -201,13 +201,13 @@ class StatusTest {
     }
 
     @Test
-    void aMemberThatWasNotAskedIsNamed() {
+    void unqueriedMember_isNamed() {
         assertThat(concerns(following(2, ZXID), leading(3, ZXID)))
                 .contains("server 1 was not queried: add its client address to --servers, or use --config");
     }
 
     @Test
-    void laggardsSlowDisksAndThoseThatDoNotServeAreConcerns() {
+    void warnsOfLagSlowDisksAndServersThatDoNotServe() {
         assertThat(concerns(following(1, ZXID - 1001), slow(following(2, ZXID)), leading(3, ZXID)))
                 .containsExactly(
                         "server 1 lags behind the leader by 1001 transactions: its disk or network is too slow",
@@ -218,7 +218,7 @@ class StatusTest {
     }
 
     @Test
-    void clocksThatAreApartAreAConcernBeyondWhatTheQuestionTook() {
+    void warnsOfClockSkewBeyondTheRoundTripTime() {
         assertThat(concerns(ahead(following(1, ZXID), 500_200), following(2, ZXID), leading(3, ZXID)))
                 .isEmpty();
         assertThat(concerns(ahead(following(1, ZXID), 3_000_200), following(2, ZXID), leading(3, ZXID)))
@@ -228,11 +228,11 @@ class StatusTest {
     }
 
     @Test
-    void releasesWithKnownDefectsAreConcerns() {
+    void warnsOfReleasesWithKnownDefects() {
         assertThat(EnsembleWarnings.defectOf("3.9.5-cb09b")).isNull();
         assertThat(EnsembleWarnings.defectOf("3.8.5")).isNull();
         assertThat(EnsembleWarnings.defectOf("3.9.2")).isNull();
-        assertThat(EnsembleWarnings.defectOf(Reports.OURS)).isNull();
+        assertThat(EnsembleWarnings.defectOf(Reports.MATRIARCH_VERSION)).isNull();
         assertThat(EnsembleWarnings.defectOf("3.8.4-1234")).contains("power failure");
         assertThat(EnsembleWarnings.defectOf("3.5.10")).contains("power failure");
         assertThat(EnsembleWarnings.defectOf("3.9.3")).contains("4925");
@@ -243,7 +243,7 @@ class StatusTest {
     }
 
     @Test
-    void jsonHasItAll() throws Exception {
+    void jsonIsComplete() throws Exception {
         EnsembleReport report = ensemble(down(1), following(2, ZXID - 3), leading(3, ZXID));
         JsonNode json = new JsonMapper().readTree(new StatusJson().of(report, forecast(report), List.of("a warning")));
 

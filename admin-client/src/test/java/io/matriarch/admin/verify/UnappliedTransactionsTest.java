@@ -16,7 +16,7 @@ class UnappliedTransactionsTest {
     private final UnappliedTransactions backlog = new UnappliedTransactions(100);
 
     @Test
-    void aFullOneLetsThePuttingThreadWait() throws Exception {
+    void fullQueue_blocksTheProducer() throws Exception {
         assertThat(backlog.put(entry(1, 100))).isTrue();
         CompletableFuture<Boolean> second = CompletableFuture.supplyAsync(() -> put(2));
         assertThatThrownBy(() -> second.get(50, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
@@ -26,7 +26,7 @@ class UnappliedTransactionsTest {
     }
 
     @Test
-    void whenNobodyTakesAnyMoreNobodyWaits() throws InterruptedException, ExecutionException {
+    void closedConsumer_unblocksTheProducer() throws InterruptedException, ExecutionException {
         backlog.put(entry(1, 100));
         CompletableFuture<Boolean> second = CompletableFuture.supplyAsync(() -> put(2));
         backlog.leave();
@@ -34,7 +34,7 @@ class UnappliedTransactionsTest {
     }
 
     @Test
-    void whatCameBeforeTheEndIsTakenFirst() throws Exception {
+    void queuedTransactions_areDeliveredBeforeTheEnd() throws Exception {
         backlog.put(entry(1, 1));
         backlog.end("lost it");
         assertThat(backlog.take(System.nanoTime())).isNotNull();

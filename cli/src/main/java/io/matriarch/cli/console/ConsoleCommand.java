@@ -106,7 +106,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 mayWrite);
         try (StandaloneConsole console = new StandaloneConsole(settings, this::warnOfTls)) {
             int bound = console.listen(address, port);
-            tell(new HostPort(address, bound), password != null);
+            printAddress(new HostPort(address, bound), password != null);
             new CountDownLatch(1).await();
             return ExitCode.OK;
         } catch (CompletionException e) {
@@ -123,7 +123,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private void tell(HostPort where, boolean hasPassword) {
+    private void printAddress(HostPort where, boolean hasPassword) {
         PrintWriter out = spec.commandLine().getOut();
         out.println((keyStore == null ? "http://" : "https://") + where + "/");
         if (!StandaloneConsole.isLocal(address)) {

@@ -137,7 +137,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         }
 
         @Override
-        public EnsembleReport look() {
+        public EnsembleReport query() {
             return discovery.report();
         }
 

@@ -36,7 +36,7 @@ final class StatusText {
 
     void print(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         ServerReport leader = ensemble.leader();
-        say("", Headline.of(ensemble));
+        printWrapped("", Headline.of(ensemble));
         List<ServerReport> answered = ensemble.servers().stream()
                 .filter(server -> server.failure() == null)
                 .toList();
@@ -47,20 +47,20 @@ final class StatusText {
         TreeSummary tree = TreeSummary.of(ensemble);
         if (tree != null) {
             out.println();
-            say("", tree.text());
+            printWrapped("", tree.text());
         }
         if (leader != null && forecast != null) {
             out.println();
-            say("", forecast.text(leader));
+            printWrapped("", forecast.text(leader));
         }
         String keeper = new KeeperSummary(ensemble).text();
         if (keeper != null) {
             out.println();
-            say("", keeper);
+            printWrapped("", keeper);
         }
         if (!concerns.isEmpty()) {
             out.println();
-            concerns.forEach(concern -> say("WARNING: ", concern));
+            concerns.forEach(concern -> printWrapped("WARNING: ", concern));
         }
         out.flush();
     }
@@ -97,8 +97,8 @@ final class StatusText {
                         ? server.address().toString()
                         : server.sid().toString());
         List<String> brief = each(servers, StatusText::briefly);
-        boolean isRoomy = names.stream().allMatch(name -> name.length() <= width - OTHER_COLUMNS);
-        return isRoomy || Set.copyOf(brief).size() < brief.size() ? names : brief;
+        boolean fitsNames = names.stream().allMatch(name -> name.length() <= width - OTHER_COLUMNS);
+        return fitsNames || Set.copyOf(brief).size() < brief.size() ? names : brief;
     }
 
     private static String briefly(ServerReport server) {
@@ -125,8 +125,8 @@ final class StatusText {
                         .distinct()
                         .count()
                 == 1;
-        byVersion.forEach(
-                (version, names) -> say("  ", isUniform ? "All servers run " + version + "." : version + ": " + names));
+        byVersion.forEach((version, names) ->
+                printWrapped("  ", isUniform ? "All servers run " + version + "." : version + ": " + names));
     }
 
     private static List<String> each(List<ServerReport> servers, Function<ServerReport, String> cell) {
@@ -154,15 +154,15 @@ final class StatusText {
     }
 
     private static String millis(
-            ServerReport.@Nullable FsyncLatency force, Function<ServerReport.FsyncLatency, Long> figure) {
-        if (force == null) {
+            ServerReport.@Nullable FsyncLatency fsync, Function<ServerReport.FsyncLatency, Long> metric) {
+        if (fsync == null) {
             return "-";
         }
-        long micros = figure.apply(force);
+        long micros = metric.apply(fsync);
         return String.format(Locale.ROOT, micros < 10_000 ? "%.2f" : "%.0f", micros / 1000.0);
     }
 
-    private void say(String head, String text) {
+    private void printWrapped(String head, String text) {
         WordWrap.withPrefix(head, text, width).forEach(out::println);
     }
 }

@@ -46,9 +46,9 @@ class LowDiskSpaceTest {
                     .contains("low disk space", ensemble.server(1).dataDir().toString());
 
             Address address = Address.parse(ensemble.server(1).connectString());
-            EnsembleOverview outlook =
+            EnsembleOverview overview =
                     EnsembleOverview.of(new EnsembleDiscovery(new Network(null, 10_000), Map.of(address, 1L)));
-            assertThat(outlook.json(List.of()).path("warnings").toString()).contains("low disk space");
+            assertThat(overview.json(List.of()).path("warnings").toString()).contains("low disk space");
         }
     }
 }

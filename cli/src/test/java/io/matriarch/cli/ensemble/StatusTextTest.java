@@ -27,7 +27,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aHealthyEnsembleIsATableAndAForecast() {
+    void healthyEnsemble_printsATableAndAForecast() {
         EnsembleReport report = ensemble(following(1, ZXID - 2), following(2, ZXID), leading(3, ZXID));
         StringWriter out = new StringWriter();
         new StatusText(new PrintWriter(out)).print(report, forecast(report), List.of());
@@ -71,7 +71,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aNarrowTerminalGetsTheTableWithoutVersions_whichAreToldBelow() {
+    void narrowTerminal_listsVersionsBelowTheTable() {
         EnsembleReport report = ensemble(following(1, ZXID - 2), following(2, ZXID), leading(3, ZXID));
         StringWriter out = new StringWriter();
         System.setProperty("matriarch.columns", "80");
@@ -90,7 +90,7 @@ class StatusTextTest {
 
     /** Apache's servers do not tell their ids by default, and in Kubernetes a host has a long name. */
     @Test
-    void longNamesOfHostsAreCutAtTheFirstDot_whileTheyDiffer() {
+    void longHostNames_areShortenedIfTheyStayDistinct() {
         assertThat(tableOf("zk-0.zk.default.svc.cluster.local", "zk-1.zk.default.svc.cluster.local"))
                 .contains("\n  zk-0:2181  following", "\n  zk-1:2181  following");
         assertThat(tableOf("zk.a.example.org", "192.168.100.100"))

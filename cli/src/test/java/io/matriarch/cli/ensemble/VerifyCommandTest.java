@@ -38,8 +38,8 @@ class VerifyCommandTest {
     @Test
     void equalDigestsShowThatTheLeaderIsConsistent() throws Exception {
         DataTree leaders = new DataTree();
-        QuorumPacket first = told(leaders, 1, "/a", 0);
-        QuorumPacket second = told(leaders, 2, "/b", 0);
+        QuorumPacket first = inform(leaders, 1, "/a", 0);
+        QuorumPacket second = inform(leaders, 2, "/b", 0);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
                     .isZero();
@@ -49,7 +49,7 @@ class VerifyCommandTest {
 
     @Test
     void theLeadersDigestsAloneAreNotEqual() throws Exception {
-        try (FakeLeader leader = FakeLeader.of(history(), List.of(told(new DataTree(), 1, "/a", 0)))) {
+        try (FakeLeader leader = FakeLeader.of(history(), List.of(inform(new DataTree(), 1, "/a", 0)))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
             assertThat(out.toString())
                     .contains("no client address is known", "leader consistent")
@@ -60,8 +60,8 @@ class VerifyCommandTest {
     @Test
     void aDigestThatDiffersIsNamedWithItsTransaction() throws Exception {
         DataTree leaders = new DataTree();
-        QuorumPacket first = told(leaders, 1, "/a", 0);
-        QuorumPacket second = told(leaders, 2, "/b", 1);
+        QuorumPacket first = inform(leaders, 1, "/a", 0);
+        QuorumPacket second = inform(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(), List.of(first, second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
                     .isEqualTo(2);
@@ -73,10 +73,10 @@ class VerifyCommandTest {
 
     /** DISK-7: what an Apache leader sends while it is written to does not always become its tree. */
     @Test
-    void aTreeThatWasSentWhileItChangedIsTakenAgainBeforeItCounts() throws Exception {
+    void fuzzySnapshot_isFetchedAgain() throws Exception {
         DataTree leaders = new DataTree();
-        QuorumPacket first = told(leaders, 1, "/a", 0);
-        QuorumPacket second = told(leaders, 2, "/b", 1);
+        QuorumPacket first = inform(leaders, 1, "/a", 0);
+        QuorumPacket second = inform(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
                     .isEqualTo(2);
@@ -93,10 +93,10 @@ class VerifyCommandTest {
 
     /** An Apache leader changes its tree while it sends it (DISK-7). */
     @Test
-    void digestsBeforeNewLeaderMeanNothing() throws Exception {
+    void digestsBeforeNewLeader_areIgnored() throws Exception {
         DataTree leaders = new DataTree();
-        QuorumPacket first = told(leaders, 1, "/a", 1);
-        QuorumPacket second = told(leaders, 2, "/b", 0);
+        QuorumPacket first = inform(leaders, 1, "/a", 1);
+        QuorumPacket second = inform(leaders, 2, "/b", 0);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
                     .isZero();
@@ -113,10 +113,10 @@ class VerifyCommandTest {
 
     /** ZAB-7.2, ZAB-8.2: no epoch reported, no history claimed, two acknowledgements of the epoch, and answers to pings. */
     @Test
-    void theObserverCountsForNothing() throws Exception {
+    void theObserverIsPassive() throws Exception {
         DataTree leaders = new DataTree();
         QuorumPacket ping = QuorumPacket.of(PacketType.PING, 5);
-        try (FakeLeader leader = FakeLeader.of(history(), List.of(ping, told(leaders, 1, "/a", 0)))) {
+        try (FakeLeader leader = FakeLeader.of(history(), List.of(ping, inform(leaders, 1, "/a", 0)))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
                     .isZero();
             assertThat(leader.heard())
@@ -137,7 +137,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void aLeaderThatSaysNonsenseIsNamed() throws Exception {
+    void malformedPacket_namesTheLeader() throws Exception {
         QuorumPacket trunc = QuorumPacket.of(PacketType.TRUNC, 1);
         try (FakeLeader leader = FakeLeader.of(List.of(trunc), List.of())) {
             assertThat(verify("--config", leader.config(directory))).isEqualTo(2);
@@ -146,7 +146,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void configurationsThatCannotWorkAreRefused() throws Exception {
+    void invalidConfigurations_areRejected() throws Exception {
         Path config = directory.resolve("zoo.cfg");
         Files.writeString(config, "dataDir=/d\nclientPort=2181\n");
         assertThat(verify("--config", config)).isEqualTo(2);
@@ -166,7 +166,7 @@ class VerifyCommandTest {
     }
 
     /** An INFORM of the creation of a znode, which {@code leaders} applies; its digest is wrong by {@code error}. */
-    private static QuorumPacket told(DataTree leaders, int counter, String path, long error) {
+    private static QuorumPacket inform(DataTree leaders, int counter, String path, long error) {
         Zxid zxid = Zxid.of(2, counter);
         TxnHeader header = new TxnHeader(1, 1, zxid, 1_000, OpCode.CREATE);
         CreateTxn create = new CreateTxn(path, Bytes.utf8("x"), Acl.OPEN, false, counter);

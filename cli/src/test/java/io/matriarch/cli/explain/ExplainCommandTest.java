@@ -33,7 +33,7 @@ class ExplainCommandTest {
     }
 
     @Test
-    void aLeaderThatDiedAndCameAgainIsToldOfByAll() throws Exception {
+    void restartedLeader_appearsInAllJournals() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3)) {
             TestServer dead = ensemble.leader();
             dead.kill();
@@ -74,7 +74,7 @@ class ExplainCommandTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNotedAndNothingToTellIsAnError() {
+    void unreachableServerIsNoted_andAnEmptyResultIsAnError() {
         assertThat(explain("--servers", "127.0.0.1:1", "--data-dir", directory.toString()))
                 .isEqualTo(2);
         assertThat(err.toString())

@@ -35,7 +35,7 @@ public final class Clients {
 
     private static final int MAX_WATCHES = 1000;
 
-    private final EnsembleMonitor observation;
+    private final EnsembleMonitor monitor;
     private final SessionPool ownSessions;
     private final @Nullable PageServer server;
     private final JsonMapper mapper = new JsonMapper();
@@ -76,19 +76,19 @@ public final class Clients {
     }
 
     /** Creates the list. {@code server} is the server that hosts the console, or null for a standalone console. */
-    public Clients(EnsembleMonitor observation, SessionPool ownSessions, @Nullable PageServer server) {
-        this.observation = observation;
+    public Clients(EnsembleMonitor monitor, SessionPool ownSessions, @Nullable PageServer server) {
+        this.monitor = monitor;
         this.ownSessions = ownSessions;
         this.server = server;
     }
 
     private Listing read() throws ApiException {
-        EnsembleOverview outlook = observation.outlook();
+        EnsembleOverview overview = monitor.overview();
         List<Client> found = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         String dump = null;
-        for (Address server : outlook.answering()) {
-            String answer = observation.ask(server, "cons");
+        for (Address server : overview.answering()) {
+            String answer = monitor.ask(server, "cons");
             if (answer == null) {
                 silent.add(server.toString());
                 continue;
@@ -99,18 +99,18 @@ public final class Clients {
                     found.add(client(parts.group(1), server.toString(), parts.group(2)));
                 }
             });
-            dump = dump == null ? observation.ask(server, "dump") : dump;
+            dump = dump == null ? monitor.ask(server, "dump") : dump;
         }
         found.removeIf(client -> client.session().isEmpty());
         found.sort(Comparator.comparingDouble(Client::requests).reversed().thenComparing(Client::address));
         Map<String, Client> now = new HashMap<>();
         found.forEach(client -> now.put(client.session(), client));
         before = now;
-        List<String> omissions = new ArrayList<>(outlook.omissions());
+        List<String> omissions = new ArrayList<>(overview.omissions());
         if (!silent.isEmpty()) {
             omissions.add("No client list from " + String.join(", ", silent) + ". Add cons to 4lw.commands.whitelist.");
         }
-        if (dump == null && silent.size() < outlook.answering().size()) {
+        if (dump == null && silent.size() < overview.answering().size()) {
             omissions.add("No server lists its ephemeral znodes. Add dump to 4lw.commands.whitelist.");
         }
         SessionPaths ephemerals = new SessionPaths(dump == null ? "" : dump);
@@ -210,7 +210,7 @@ public final class Clients {
         if (server != null) {
             paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
         }
-        String answer = paths == null ? observation.ask(Address.parse(client.server()), "wchc") : null;
+        String answer = paths == null ? monitor.ask(Address.parse(client.server()), "wchc") : null;
         if (answer != null && !answer.contains("not in the whitelist")) {
             paths = new SessionPaths(answer).of(client.session());
         }

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls the servers for their status and election journals, on demand and at most about once per second. */
 public final class EnsembleMonitor {
-    private static final int OUTLOOK_MILLIS = 900;
+    private static final int OVERVIEW_MILLIS = 900;
     /** Journals are reloaded at this interval because some entries, such as the first write, do not change a server's status. */
     private static final long JOURNAL_SECONDS = 15;
 
     private final Network network;
     private final String name;
-    private final CachedValue<EnsembleOverview> outlook;
-    private final CachedValue<ElectionHistory> chronicle;
+    private final CachedValue<EnsembleOverview> overview;
+    private final CachedValue<ElectionHistory> electionHistory;
     private final CachedValue<EnsembleLoad> load;
     private final LoadHistory hour = new LoadHistory();
     private final EnsembleDiscovery discovery;
@@ -51,13 +51,13 @@ public final class EnsembleMonitor {
         servers.forEach(server -> given.put(server, null));
         this.discovery = new EnsembleDiscovery(network, given);
         this.addresses = discovery.addresses();
-        this.outlook = new CachedValue<>(OUTLOOK_MILLIS, this::look);
-        this.chronicle = new CachedValue<>(OUTLOOK_MILLIS, this::read);
-        this.load = new CachedValue<>(OUTLOOK_MILLIS, () -> new LoadQuery(network).measure(addresses(), 1));
+        this.overview = new CachedValue<>(OVERVIEW_MILLIS, this::queryOverview);
+        this.electionHistory = new CachedValue<>(OVERVIEW_MILLIS, this::read);
+        this.load = new CachedValue<>(OVERVIEW_MILLIS, () -> new LoadQuery(network).measure(addresses(), 1));
     }
 
     /** Called by one thread at a time. */
-    private EnsembleOverview look() {
+    private EnsembleOverview queryOverview() {
         EnsembleOverview now = EnsembleOverview.of(discovery);
         addresses = discovery.addresses();
         return now;
@@ -68,14 +68,14 @@ public final class EnsembleMonitor {
         return addresses;
     }
 
-    public EnsembleOverview outlook() throws ApiException {
-        return outlook.get();
+    public EnsembleOverview overview() throws ApiException {
+        return overview.get();
     }
 
     /** Returns the response for the {@code load} endpoint. Blocks for the second that the servers need to measure their load. */
     public ObjectNode load(Usage.Measure measure, int limit, VisiblePaths visible)
             throws ApiException, InterruptedException {
-        EnsembleOverview now = outlook(); // discovers the members
+        EnsembleOverview now = overview(); // discovers the members
         ObjectNode root = load.get().json(measure, limit);
         JsonNode ranked = root.path("paths");
         // The row of a subtree, /a/**, is checked like a child of /a.
@@ -101,8 +101,8 @@ public final class EnsembleMonitor {
     /** Returns the response for the {@code elections} endpoint. */
     public ObjectNode elections() throws ApiException {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
-        root.set("elections", chronicle().list());
-        omissions(root, outlook());
+        root.set("elections", electionHistory().list());
+        omissions(root, overview());
         return root;
     }
 
@@ -112,13 +112,13 @@ public final class EnsembleMonitor {
         return omissions;
     }
 
-    public ElectionHistory chronicle() throws ApiException {
-        return chronicle.get();
+    public ElectionHistory electionHistory() throws ApiException {
+        return electionHistory.get();
     }
 
     /** Called by one thread at a time. */
     private ElectionHistory read() throws ApiException {
-        EnsembleOverview now = outlook();
+        EnsembleOverview now = overview();
         boolean isOld = System.nanoTime() - readNanos > TimeUnit.SECONDS.toNanos(JOURNAL_SECONDS);
         if (now.isLed() && !isOld && now.electionFingerprint().equals(standing)) {
             return known;
@@ -131,11 +131,11 @@ public final class EnsembleMonitor {
             }
         }
         // Ignore the first line, which contains the time of the response.
-        List<String> told = answers.stream()
+        List<String> journalTexts = answers.stream()
                 .map(answer -> answer.substring(answer.indexOf('\n') + 1))
                 .toList();
-        if (!told.equals(journals)) {
-            journals = told;
+        if (!journalTexts.equals(journals)) {
+            journals = journalTexts;
             known = ElectionHistory.of(answers);
         }
         standing = now.electionFingerprint();
@@ -154,9 +154,9 @@ public final class EnsembleMonitor {
     }
 
     /** Returns the response for the {@code overview} endpoint. */
-    public ObjectNode overview() throws ApiException {
-        EnsembleOverview now = outlook();
-        ElectionHistory past = chronicle();
+    public ObjectNode overviewJson() throws ApiException {
+        EnsembleOverview now = overview();
+        ElectionHistory past = electionHistory();
         ObjectNode root = now.json(past.tookMicros());
         root.put("name", name);
         root.put("atMicros", System.currentTimeMillis() * 1000);
@@ -171,7 +171,7 @@ public final class EnsembleMonitor {
 
     /** Records one sample of the load metrics. Call it periodically. */
     public void sample() throws ApiException {
-        EnsembleOverview now = outlook();
+        EnsembleOverview now = overview();
         long received = 0;
         for (Address server : now.answering()) {
             String answer = ask(server, "srvr");

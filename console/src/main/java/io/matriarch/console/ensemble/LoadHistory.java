@@ -37,7 +37,7 @@ final class LoadHistory {
         long now = all.isEmpty() ? 0 : all.get(all.size() - 1).atMillis();
         ArrayNode writes = node.putArray("writes");
         ArrayNode requests = node.putArray("requests");
-        ArrayNode forces = node.putArray("forceMicros");
+        ArrayNode fsyncs = node.putArray("forceMicros");
         ArrayNode sessions = node.putArray("sessions");
         for (int minute = MINUTES - 1; minute >= 0; minute--) {
             long to = now - minute * MINUTE_MILLIS;
@@ -53,7 +53,7 @@ final class LoadHistory {
             add(writes, first, last, (a, b) -> a.zxid() >>> 32 == b.zxid() >>> 32 ? b.zxid() - a.zxid() : -1);
             // A restarted server counts from 0 again, which can make the difference negative.
             add(requests, first, last, (a, b) -> b.received() - a.received());
-            forces.add(last == null || last.forceMicros() < 0 ? null : (Long) last.forceMicros());
+            fsyncs.add(last == null || last.forceMicros() < 0 ? null : (Long) last.forceMicros());
             sessions.add(last == null ? null : (Integer) last.sessions());
         }
     }

@@ -58,14 +58,14 @@ public final class PlaygroundRunner {
         long last = all.stream().mapToLong(Playground.Action::atMillis).max().orElse(0);
         Journals journals = new Journals(servers);
         long reached = Playground.run(ensemble, all, last + 5_000, MAX_CPU_MILLIS, journals);
-        ElectionHistory chronicle = ElectionHistory.of(journals.texts());
-        ArrayNode elections = chronicle.list();
+        ElectionHistory electionHistory = ElectionHistory.of(journals.texts());
+        ArrayNode elections = electionHistory.list();
         ObjectNode root = mapper.createObjectNode().put("reachedMillis", reached);
         root.put("complete", reached >= last + 5_000 && !journals.isFull());
         root.set("writes", ensemble.clients() == 0 ? null : journals.writes.json(reached));
         root.set("elections", elections);
         String chosen = id == null ? elections.path(0).path("id").asText() : id;
-        root.set("election", chronicle.election(chosen));
+        root.set("election", electionHistory.election(chosen));
         return root;
     }
 

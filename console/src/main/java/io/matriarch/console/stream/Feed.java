@@ -217,12 +217,12 @@ final class Feed implements Watcher {
             return; // listeners must first receive the events missed during the disconnection
         }
         last = newest;
-        sendToThoseBefore(newest, text);
+        sendToStreamsBefore(newest, text);
         List.copyOf(tasks).forEach(Runnable::run);
     }
 
     /** Skips the listeners that are already at or after {@code place}. Servers before ZooKeeper 3.9 send no zxid with an event. */
-    private void sendToThoseBefore(Position place, String text) {
+    private void sendToStreamsBefore(Position place, String text) {
         // A failed send closes the stream, which can remove it from the map.
         new LinkedHashMap<>(listeners).forEach((stream, from) -> {
             if ((place.zxid().value() < 0 || isAfter(place, from)) && !stream.send(text)) {
@@ -307,7 +307,7 @@ final class Feed implements Watcher {
         } else if (isAfter(now, last)) {
             last = now;
             // A browser stores an id without data but does not dispatch an event.
-            sendToThoseBefore(now, "id: " + ChangeLog.id(now) + "\n\n");
+            sendToStreamsBefore(now, "id: " + ChangeLog.id(now) + "\n\n");
         }
         List.copyOf(listeners.entrySet()).stream()
                 .filter(listener -> isAfter(listener.getValue(), now))

@@ -104,7 +104,7 @@ final class Feeds {
     }
 
     /** Closes expired feeds and sends the current position on the others. Call it every few seconds. */
-    synchronized void tidy() {
+    synchronized void releaseUnused() {
         long now = System.nanoTime();
         closeIf(slot -> slot.feed.isOver() || (slot.isIdle() && now - slot.releasedNanos > IDLE_NANOS));
         slots.values().forEach(slot -> slot.feed.mark());

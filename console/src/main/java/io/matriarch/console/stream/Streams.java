@@ -32,7 +32,7 @@ public final class Streams {
 
     private static final String TYPE = "text/event-stream";
 
-    private final EnsembleMonitor observation;
+    private final EnsembleMonitor monitor;
     private final Executor workers;
     private final @Nullable ChangeLog past;
     private final JsonMapper mapper = new JsonMapper();
@@ -48,11 +48,11 @@ public final class Streams {
      * @param workers runs tasks that may block on the servers
      * @param past null if no transaction log is available
      */
-    public Streams(SessionPool callers, EnsembleMonitor observation, Executor workers, @Nullable ChangeLog past) {
+    public Streams(SessionPool callers, EnsembleMonitor monitor, Executor workers, @Nullable ChangeLog past) {
         this.past = past;
         this.feeds = new Feeds(callers, past, MAX_FEEDS);
         callers.whenFull(feeds::closeIdle);
-        this.observation = observation;
+        this.monitor = monitor;
         this.workers = workers;
     }
 
@@ -174,14 +174,14 @@ public final class Streams {
         public void run() {
             if (isDue.compareAndSet(false, true)) {
                 try {
-                    workers.execute(this::look);
+                    workers.execute(this::poll);
                 } catch (RejectedExecutionException e) {
                     stream.end(); // the client reconnects and then receives the current leader
                 }
             }
         }
 
-        private synchronized void look() {
+        private synchronized void poll() {
             isDue.set(false);
             ObjectNode node = mapper.createObjectNode().put("path", path);
             try {
@@ -221,12 +221,12 @@ public final class Streams {
     }
 
     private String newest() throws ApiException {
-        JsonNode newest = observation.chronicle().list().path(0);
+        JsonNode newest = monitor.electionHistory().list().path(0);
         return newest.isMissingNode() ? "null" : newest.toString();
     }
 
     /** Checks for a new server election. Call it every second. */
-    public void look() throws ApiException {
+    public void poll() throws ApiException {
         if (!ofElections.isEmpty()) {
             String now = newest();
             if (!now.equals(lastElection)) {
@@ -238,8 +238,8 @@ public final class Streams {
     }
 
     /** Sends keep-alives, which detect dead clients, and closes unused feeds. Call it every ten seconds. */
-    public void tidy() {
+    public void releaseUnused() {
         open.forEach(stream -> stream.send(":\n\n"));
-        feeds.tidy();
+        feeds.releaseUnused();
     }
 }
