@@ -22,14 +22,23 @@
   </dependencies>
 
   <build>
+    <!--
+      The tests of later modules use this module's fixtures. Maven resolves their jar even if it compiles no tests for those modules,
+      so it must also exist after mvn compile and with maven.test.skip.
+    -->
     <plugins>
       <plugin>
-        <!-- The tests of later modules use this module's fixtures. Maven needs the jar even if it compiles no tests. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions><execution><id>default-testCompile</id><phase>compile</phase></execution></executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <id>fixtures</id>
+            <phase>compile</phase>
             <goals><goal>test-jar</goal></goals>
             <configuration><skip>false</skip></configuration>
           </execution>
