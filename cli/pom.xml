@@ -72,6 +72,21 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Maven keeps the copy of a removed resource. In the merged jar, it would shadow another module's service file. -->
+            <id>drop-stale-resources</id>
+            <phase>initialize</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <delete>
+                  <fileset dir="${project.build.outputDirectory}" excludes="**/*.class" erroronmissingdir="false">
+                    <present present="srconly" targetdir="src/main/resources"/>
+                  </fileset>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Otherwise the old jar of a renamed or upgraded library would remain and shadow the new one. -->
             <id>launcher-class-path-anew</id>
             <phase>prepare-package</phase>
