@@ -40,7 +40,10 @@ class TextFormatsTest {
     })
     void sizes_changeTheirUnitAtTheBoundaries(long bytes, String memory, String required, String exact, String scaled) {
         assertThat(List.of(
-                        Sizes.memory(bytes), Sizes.requiredMemory(bytes), Sizes.exact(bytes), Sizes.scaled(bytes, "B")))
+                        Sizes.memory(bytes),
+                        Sizes.requiredMemory(bytes),
+                        Sizes.exact(bytes),
+                        Sizes.scaled((double) bytes, "B")))
                 .containsExactly(memory, required, exact, scaled);
     }
 }
