@@ -3,7 +3,6 @@ package io.matriarch.core.zab.leader;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
-import io.matriarch.core.zab.learner.LeaderTimeout;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.RoleExit;
@@ -17,7 +16,7 @@ import java.util.TreeSet;
  * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
  * than the maximum heartbeat timeout.
  *
- * <p>Most followers leave such a leader on their own ({@link LeaderTimeout}). This class covers followers that were given a longer timeout
+ * <p>Most followers leave such a leader on their own ({@code LeaderTimeout}). This class covers followers that were given a longer timeout
  * because they could not have elected a leader without this server.
  *
  * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
