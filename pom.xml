@@ -309,7 +309,7 @@
           -XepOpt:NullAway:UnannotatedSubPackages=io.matriarch.(${unchecked.core}|${unchecked.server}|${unchecked.cli}|${unchecked.tests}|${unchecked.other}).[A-Z]\w*
         </nullaway.options>
         <unchecked.core>core.(database|election(.auth|.poll)?|peer|port|quorum|request|session|table|tree|watch|zab(.leader|.learner|.log|.role)?)</unchecked.core>
-        <unchecked.server>server(.(admin|auth|client|config|election|history|http|jmx|journal|json|link|metrics|quorum|rehearsal|sasl|tls|waiting))?</unchecked.server>
+        <unchecked.server>server(.(auth|client|election|journal|json|link|quorum|waiting))?</unchecked.server>
         <unchecked.cli>cli(.(adopt|check|console|contact|demo|disk|elect|explain|option|shell|terminal|witness))?</unchecked.cli>
         <unchecked.tests>sim(.(apache|check|client|disk|history|net|time|world))?|bench(.(candidates|etcd|report|soak))?|jmh</unchecked.tests>
         <unchecked.other>wire(.(client|disk|election|quorum|txn))?|storage|candidate|testkit(.(curator|junit|network))?|spring|lambdas|debian</unchecked.other>

@@ -156,6 +156,7 @@ final class RestoreCommand {
     }
 
     /** Rejects an upload before its body is read. The HTTP decoder has validated the header. */
+    @SuppressWarnings("NullAway") // the absolute path of a file has a parent
     private static void requireSpace(HttpRequest request, Path file) {
         String length = request.header("Content-Length");
         try {

@@ -133,6 +133,7 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
                 node.pzxid());
     }
 
+    @SuppressWarnings("NullAway") // the absolute path of a file has a parent
     private void append(List<NodeRecord> nodes) throws IOException {
         JuteWriter out = new JuteWriter();
         SnapshotEncoder.encode(new SnapshotPiece.Tables(Map.of(), Map.of()), out);

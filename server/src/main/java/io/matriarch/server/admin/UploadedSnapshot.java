@@ -99,6 +99,7 @@ final class UploadedSnapshot {
         }
     }
 
+    @SuppressWarnings("NullAway") // the absolute path of a file has a parent
     private DataTree read(Path file) throws IOException {
         SnapshotScan scan = SnapshotScan.read(new RealFileSystem(), StoredFile.at(file.toString()), this::accept);
         if (scan.damage() != null) {

@@ -78,6 +78,7 @@ final class BodyToFile implements BodyConsumer {
                 .whenCompleteAsync((done, failure) -> wrote(part, failure), channel.eventLoop());
     }
 
+    @SuppressWarnings("NullAway") // the absolute path of a file has a parent
     private void write(HttpContent part) {
         try {
             DiskReserve.require(
