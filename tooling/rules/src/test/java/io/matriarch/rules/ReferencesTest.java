@@ -26,6 +26,7 @@ class ReferencesTest {
     private static final Pattern DEFINITION =
             Pattern.compile("(?m)(?:^#+ |\\*\\*)(" + RULE.pattern() + ")(?= |\\*\\*)");
 
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("`([a-z]+(?:\\.\\w+)+)`");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("docs/[\\w/.-]+\\.(?:md|svg)");
 
     @Test
@@ -76,6 +77,19 @@ class ReferencesTest {
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void everyPackageAndClassOnTheArchitecturePage_exists() {
+        List<String> classes =
+                MainClasses.ALL.stream().map(type -> "." + type.getName() + ".").toList();
+        List<String> names = QUALIFIED_NAME
+                .matcher(text(Repository.root().resolve("docs/architecture.md")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(names).isNotEmpty().allMatch(name -> classes.stream()
+                .anyMatch(type -> type.contains("." + name + ".")));
     }
 
     private static boolean exists(Path page, String file, String heading) {
