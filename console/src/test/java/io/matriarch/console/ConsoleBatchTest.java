@@ -99,7 +99,7 @@ class ConsoleBatchTest {
         client.multi(ops.subList(750, 1500));
         console.get("znode?path=/tree"); // opens the console's session, which takes a zxid
         long before = client.setData("/tree", null, 0).getMzxid();
-        assertThat(console.ask("DELETE", "/api/v1/znode?path=/tree&recursive=true&version=1", "")
+        assertThat(console.send("DELETE", "/api/v1/znode?path=/tree&recursive=true&version=1", "")
                         .body())
                 .contains("\"deleted\":1501");
         assertThat(client.exists("/", false).getPzxid()).isEqualTo(before + 1);

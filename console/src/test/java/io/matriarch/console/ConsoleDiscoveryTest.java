@@ -122,7 +122,7 @@ class ConsoleDiscoveryTest {
                 RunningConsole console = new RunningConsole(ensemble.connectString(), null, false)) {
             assertThat(console.get("znode?path=/").has("error")).isFalse();
             ensemble.server(1).stop();
-            assertThat(console.ask("GET", "/api/v1/candidates", "").statusCode())
+            assertThat(console.send("GET", "/api/v1/candidates", "").statusCode())
                     .isEqualTo(503);
         }
     }

@@ -23,7 +23,7 @@ class ConsoleFipsModeTest {
         Configuration.setConfiguration(Configuration.getInstance("JavaLoginConfig", new URIParameter(jaas.toUri())));
         try (TestEnsemble ensemble = TestEnsemble.start(1);
                 RunningConsole console = new RunningConsole(ensemble.connectString(), null, false)) {
-            HttpResponse<String> response = console.ask("GET", "/api/v1/znode?path=/", "");
+            HttpResponse<String> response = console.send("GET", "/api/v1/znode?path=/", "");
             assertThat(response.body()).contains("zookeeper.fips-mode=false");
             assertThat(response.statusCode()).isEqualTo(503);
         } finally {

@@ -60,7 +60,7 @@ class ConsoleLimitsTest {
     @Test
     void aWriteThatTheServerDropsForItsSizeGets413() throws Exception {
         try (RunningConsole own = new RunningConsole(ensemble.connectString(), null, true)) {
-            HttpResponse<String> response = own.ask("POST", "/api/v1/znode?path=/large", "x".repeat(1_500_000));
+            HttpResponse<String> response = own.send("POST", "/api/v1/znode?path=/large", "x".repeat(1_500_000));
             assertThat(response.statusCode()).isEqualTo(413);
             assertThat(response.body()).contains("jute.maxbuffer");
         }
@@ -69,11 +69,11 @@ class ConsoleLimitsTest {
     @Test
     void parsingStopsAtTheFirstElementBeyondTheLimit() throws Exception {
         String check = "{\"op\":\"check\",\"path\":\"/\",\"version\":-1,\"unknown\":[{\"op\":1}]}";
-        assertThat(console.ask("POST", "/api/v1/multi", "[" + (check + ",").repeat(999) + check + "]")
+        assertThat(console.send("POST", "/api/v1/multi", "[" + (check + ",").repeat(999) + check + "]")
                         .statusCode())
                 .isEqualTo(200);
         HttpResponse<String> response =
-                console.ask("POST", "/api/v1/multi", "[" + (check + ",").repeat(1001) + "not JSON");
+                console.send("POST", "/api/v1/multi", "[" + (check + ",").repeat(1001) + "not JSON");
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains("1000");
     }
@@ -90,7 +90,7 @@ class ConsoleLimitsTest {
                 "[{\"path\":[]}]",
                 "[{\"path\":null}]",
                 "[{\"a\":" + "[".repeat(5000))) {
-            assertThat(console.ask("POST", "/api/v1/multi", body).statusCode())
+            assertThat(console.send("POST", "/api/v1/multi", body).statusCode())
                     .as(body)
                     .isEqualTo(400);
         }
@@ -123,7 +123,7 @@ class ConsoleLimitsTest {
         for (int i = 0; i < 60; i++) {
             create(parent + "/" + i, 0, CreateMode.PERSISTENT);
         }
-        assertThat(console.ask("DELETE", "/api/v1/znode?path=/long&version=-1&recursive=true", "")
+        assertThat(console.send("DELETE", "/api/v1/znode?path=/long&version=-1&recursive=true", "")
                         .statusCode())
                 .isEqualTo(200);
         assertThat(client.exists("/long", false)).isNull();

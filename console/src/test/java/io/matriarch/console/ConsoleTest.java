@@ -63,7 +63,7 @@ class ConsoleTest {
         JsonNode description = console.get("openapi.json");
         OpenApiCheck check = new OpenApiCheck(description);
         for (String query : check.queries()) {
-            HttpResponse<String> answer = console.ask("GET", "/api/v1" + query, "");
+            HttpResponse<String> answer = console.send("GET", "/api/v1" + query, "");
             if (query.startsWith("/history")) {
                 assertThat(answer.body()).contains("NO_HISTORY", "admin port");
                 continue;
@@ -96,9 +96,9 @@ class ConsoleTest {
     @Test
     void theLeaderOfAPathIsItsFirstCandidate() throws Exception {
         assertThat(console.get("leader?path=/jobs").path("data").asText()).isEqualTo("first");
-        assertThat(console.ask("GET", "/api/v1/leader?path=/jobs&raw=true", "").body())
+        assertThat(console.send("GET", "/api/v1/leader?path=/jobs&raw=true", "").body())
                 .isEqualTo("first");
-        assertThat(console.ask("GET", "/api/v1/leader?path=/many", "").statusCode())
+        assertThat(console.send("GET", "/api/v1/leader?path=/many", "").statusCode())
                 .isEqualTo(404);
         JsonNode elections = console.get("candidates").path("elections");
         assertThat(elections.findValuesAsText("candidates")).containsExactly("2");
@@ -128,15 +128,15 @@ class ConsoleTest {
     @Test
     void crossOriginRequests_areRejected() throws Exception {
         String own = "http://127.0.0.1:" + console.port;
-        assertThat(console.ask("GET", "/api/v1/overview", "", "Origin", own).statusCode())
+        assertThat(console.send("GET", "/api/v1/overview", "", "Origin", own).statusCode())
                 .isEqualTo(200);
         for (String foreign : List.of("http://evil.example", "null", "http://127.0.0.1:1")) {
-            assertThat(console.ask("GET", "/api/v1/overview", "", "Origin", foreign)
+            assertThat(console.send("GET", "/api/v1/overview", "", "Origin", foreign)
                             .statusCode())
                     .as(foreign)
                     .isEqualTo(403);
         }
-        assertThat(console.ask(
+        assertThat(console.send(
                                 "GET",
                                 "/api/v1/overview",
                                 "",
@@ -150,7 +150,7 @@ class ConsoleTest {
 
     @Test
     void thePageIsSmallAndMayLoadNothingFromElsewhere() throws Exception {
-        HttpResponse<String> page = console.ask("GET", "/", "");
+        HttpResponse<String> page = console.send("GET", "/", "");
         assertThat(page.headers().firstValue("Content-Security-Policy").orElse(""))
                 .startsWith("default-src 'none'");
         long packed = 0;
@@ -178,7 +178,7 @@ class ConsoleTest {
                 "/changes.js",
                 "/history.js",
                 "/playground.js")) {
-            HttpResponse<String> answer = console.ask("GET", file, "", "Accept-Encoding", "gzip");
+            HttpResponse<String> answer = console.send("GET", file, "", "Accept-Encoding", "gzip");
             assertThat(answer.statusCode()).as(file).isEqualTo(200);
             assertThat(answer.headers().firstValue("Content-Encoding")).hasValue("gzip");
             packed += answer.headers().firstValueAsLong("Content-Length").orElseThrow();
@@ -189,16 +189,16 @@ class ConsoleTest {
     @Test
     void configuredPassword_isRequired() throws Exception {
         try (RunningConsole closed = new RunningConsole(ensemble.connectString(), "pass:word", false)) {
-            assertThat(closed.ask("GET", "/", "").statusCode()).isEqualTo(401);
-            assertThat(closed.ask("GET", "/", "", "Authorization", basic("x:wrong"))
+            assertThat(closed.send("GET", "/", "").statusCode()).isEqualTo(401);
+            assertThat(closed.send("GET", "/", "", "Authorization", basic("x:wrong"))
                             .statusCode())
                     .isEqualTo(401);
-            assertThat(closed.ask("GET", "/", "", "Authorization", basic("x:pass:word"))
+            assertThat(closed.send("GET", "/", "", "Authorization", basic("x:pass:word"))
                             .statusCode())
                     .isEqualTo(200);
             // Nor may anybody write where that was not allowed.
             String target = "/api/v1/znode?path=/jobs&version=-1&recursive=true";
-            assertThat(closed.ask("DELETE", target, "", "Authorization", basic("x:pass:word"))
+            assertThat(closed.send("DELETE", target, "", "Authorization", basic("x:pass:word"))
                             .body())
                     .contains("READ_ONLY");
             assertThat(client.exists("/jobs", false)).isNotNull();
@@ -212,22 +212,22 @@ class ConsoleTest {
     @Test
     void aWriteIsForTheVersionThatWasRead() throws Exception {
         String znode = "/api/v1/znode?path=/written";
-        assertThat(console.ask("POST", znode, "one").body()).contains("\"version\":0");
-        assertThat(console.ask("PUT", znode, "two").body()).contains("version is missing");
-        assertThat(console.ask("PUT", znode + "&version=0", "two").body()).contains("\"version\":1");
-        assertThat(console.ask("PUT", znode + "&version=0", "three").statusCode())
+        assertThat(console.send("POST", znode, "one").body()).contains("\"version\":0");
+        assertThat(console.send("PUT", znode, "two").body()).contains("version is missing");
+        assertThat(console.send("PUT", znode + "&version=0", "two").body()).contains("\"version\":1");
+        assertThat(console.send("PUT", znode + "&version=0", "three").statusCode())
                 .isEqualTo(409);
         assertThat(console.get("znode?path=/written").path("data").asText()).isEqualTo("two");
         String both = """
             [{"op":"check","path":"/written","version":1},{"op":"create","path":"/written/a","data":"x"},
              {"op":"create","path":"/written/a/b"}]\
             """;
-        assertThat(console.ask("POST", "/api/v1/multi", both).body()).contains("/written/a/b");
-        assertThat(console.ask("DELETE", znode + "&version=1", "").body()).contains("NOTEMPTY");
-        assertThat(console.ask("DELETE", znode + "&version=0&recursive=true", "")
+        assertThat(console.send("POST", "/api/v1/multi", both).body()).contains("/written/a/b");
+        assertThat(console.send("DELETE", znode + "&version=1", "").body()).contains("NOTEMPTY");
+        assertThat(console.send("DELETE", znode + "&version=0&recursive=true", "")
                         .body())
                 .contains("BADVERSION");
-        assertThat(console.ask("DELETE", znode + "&version=1&recursive=true", "")
+        assertThat(console.send("DELETE", znode + "&version=1&recursive=true", "")
                         .body())
                 .contains("\"deleted\":3");
     }

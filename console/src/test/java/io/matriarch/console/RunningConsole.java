@@ -40,7 +40,7 @@ final class RunningConsole implements AutoCloseable {
     }
 
     /** Sends a request, with headers as pairs. */
-    HttpResponse<String> ask(String method, String target, String body, String... headers)
+    HttpResponse<String> send(String method, String target, String body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
@@ -52,7 +52,7 @@ final class RunningConsole implements AutoCloseable {
 
     /** The JSON at {@code target} below the API, whatever the status. */
     JsonNode get(String target, String... headers) throws IOException, InterruptedException {
-        return mapper.readTree(ask("GET", "/api/v1/" + target, "", headers).body());
+        return mapper.readTree(send("GET", "/api/v1/" + target, "", headers).body());
     }
 
     static String encoded(String text) {

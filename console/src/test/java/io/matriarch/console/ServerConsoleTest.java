@@ -79,11 +79,11 @@ class ServerConsoleTest {
         return new EventStreamClient("/console/api/v1/events?" + query, headers, port(ensemble.server(1)));
     }
 
-    private HttpResponse<String> ask(String method, String query) throws Exception {
-        return ask(method, query, "");
+    private HttpResponse<String> send(String method, String query) throws Exception {
+        return send(method, query, "");
     }
 
-    private HttpResponse<String> ask(String method, String query, String body) throws Exception {
+    private HttpResponse<String> send(String method, String query, String body) throws Exception {
         URI address = URI.create("http://127.0.0.1:" + port(ensemble.server(1)) + "/console/api/v1/" + query);
         HttpRequest request = HttpRequest.newBuilder(address)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
@@ -149,7 +149,7 @@ class ServerConsoleTest {
     /** Returns the given fields of all changes in all pages. */
     private List<String> history(String path, String credentials, String... fields) throws Exception {
         OpenApiCheck check =
-                new OpenApiCheck(mapper.readTree(ask("GET", "openapi.json").body()));
+                new OpenApiCheck(mapper.readTree(send("GET", "openapi.json").body()));
         List<String> changes = new ArrayList<>();
         for (String until = ""; until != null; ) {
             URI address = URI.create(
@@ -206,7 +206,7 @@ class ServerConsoleTest {
                 .hasSize(1101)
                 .doesNotHaveDuplicates()
                 .isSortedAccordingTo(Comparator.reverseOrder());
-        assertThat(ask("GET", "history?path=/a&until=now").statusCode()).isEqualTo(400);
+        assertThat(send("GET", "history?path=/a&until=now").statusCode()).isEqualTo(400);
     }
 
     @Test
@@ -226,18 +226,18 @@ class ServerConsoleTest {
 
         String body = pastData("/a", open).body();
         assertThat(mapper.readTree(body).path("data").asText()).isEqualTo("1");
-        assertThat(new OpenApiCheck(mapper.readTree(ask("GET", "openapi.json").body()))
+        assertThat(new OpenApiCheck(mapper.readTree(send("GET", "openapi.json").body()))
                         .problemsOf("/history/data", body))
                 .isEmpty();
         for (long zxid : List.of(secret, replaced, replaced + 1000, 0L)) {
             assertThat(pastData("/a", zxid).body()).contains("NO_WRITE");
         }
         assertThat(pastData("/", open).statusCode()).isEqualTo(404);
-        assertThat(ask("GET", "history/data?path=/a").statusCode()).isEqualTo(400);
+        assertThat(send("GET", "history/data?path=/a").statusCode()).isEqualTo(400);
     }
 
     private HttpResponse<String> pastData(String path, long zxid) throws Exception {
-        return ask("GET", "history/data?path=" + path + "&zxid=" + Hex.of(zxid));
+        return send("GET", "history/data?path=" + path + "&zxid=" + Hex.of(zxid));
     }
 
     @Test
@@ -289,7 +289,7 @@ class ServerConsoleTest {
         }
         long first = Long.parseLong(
                 logs.get(logs.size() - 1).getFileName().toString().substring(4), 16);
-        HttpResponse<String> refused = ask("GET", "events?path=/a&from=0x2");
+        HttpResponse<String> refused = send("GET", "events?path=/a&from=0x2");
         assertThat(refused.statusCode()).isEqualTo(410);
         assertThat(refused.body()).contains("TOO_OLD", "after " + Hex.of(first - 1));
         try (EventStreamClient back = listen("path=/a", "Last-Event-ID: 0x2-0\r\n")) {
@@ -314,7 +314,7 @@ class ServerConsoleTest {
             String last = listener.next();
             assertThat(last).contains("/a/before");
             own.pause();
-            while (!ask("GET", "znode?path=/a").body().contains("CONNECTIONLOSS")) {
+            while (!send("GET", "znode?path=/a").body().contains("CONNECTIONLOSS")) {
                 // The console's own session has not given the server up yet.
             }
             for (String name : List.of("/a/1", "/a/2", "/a/3")) {
@@ -476,7 +476,7 @@ class ServerConsoleTest {
                 assertThat(listener.next()).contains("event: begin");
             }
         }
-        JsonNode sessions = mapper.readTree(ask("GET", "sessions?watches=true").body());
+        JsonNode sessions = mapper.readTree(send("GET", "sessions?watches=true").body());
         assertThat(sessions.findValues("watches"))
                 .anyMatch(watches -> !watches.isEmpty())
                 .allMatch(watches -> watches.size() <= 128);
@@ -498,16 +498,16 @@ class ServerConsoleTest {
         create("/a");
         // The request header, two lengths, the path and the version.
         int largest = ServerConfig.DEFAULT_JUTE_MAX_BUFFER - 22;
-        assertThat(ask("PUT", "znode?path=/a&version=-1", "x".repeat(largest)).statusCode())
+        assertThat(send("PUT", "znode?path=/a&version=-1", "x".repeat(largest)).statusCode())
                 .isEqualTo(200);
         String create = "{\"op\":\"create\",\"path\":\"/b\",\"data\":\"" + "x".repeat(600_000) + "\"}";
         String entry = "{\"scheme\":\"digest\",\"perms\":\"r\",\"id\":\"a:" + "x".repeat(1_100_000) + "\"}";
         for (HttpResponse<String> response : List.of(
-                ask("PUT", "znode?path=/a&version=-1", "x".repeat(largest + 1)),
-                ask("PUT", "znode?path=/a&version=-1", "x".repeat(2 * largest)),
-                ask("POST", "znode?path=/b", "x".repeat(largest)),
-                ask("POST", "multi", "[" + create + "," + create + "]"),
-                ask("PUT", "acl?path=/a&version=-1", "[" + entry + "]"))) {
+                send("PUT", "znode?path=/a&version=-1", "x".repeat(largest + 1)),
+                send("PUT", "znode?path=/a&version=-1", "x".repeat(2 * largest)),
+                send("POST", "znode?path=/b", "x".repeat(largest)),
+                send("POST", "multi", "[" + create + "," + create + "]"),
+                send("PUT", "acl?path=/a&version=-1", "[" + entry + "]"))) {
             assertThat(response.statusCode()).isEqualTo(413);
             assertThat(response.body()).contains("TOO_LARGE", "jute.maxbuffer", "1048575");
         }
@@ -526,7 +526,7 @@ class ServerConsoleTest {
         try {
             near.create("/near", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             near.exists("/watched", true);
-            JsonNode reported = mapper.readTree(ask("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
+            JsonNode reported = mapper.readTree(send("GET", "sessions?watches=true&find=" + Hex.of(near.getSessionId()))
                     .body());
             assertThat(reported.path("mayEnd").asBoolean()).isTrue();
             assertThat(reported.at("/sessions/0/ephemerals/0").asText())
@@ -535,8 +535,8 @@ class ServerConsoleTest {
             assertThat(reported.at("/sessions/0/watches/0").asText()).isEqualTo("/watched");
             other.create("/its", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String session = Hex.of(other.getSessionId());
-            assertThat(ask("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);
-            assertThat(ask("DELETE", "sessions?session=" + session).statusCode())
+            assertThat(send("DELETE", "sessions?session=0x1").statusCode()).isEqualTo(404);
+            assertThat(send("DELETE", "sessions?session=" + session).statusCode())
                     .isEqualTo(200);
             assertThat(expired.await(20, TimeUnit.SECONDS)).isTrue();
             assertThat(client.exists("/its", false)).isNull();
@@ -545,7 +545,7 @@ class ServerConsoleTest {
             other.close();
         }
         try (RunningConsole beside = new RunningConsole(ensemble.connectString(), null, true)) {
-            assertThat(beside.ask("DELETE", "/api/v1/sessions?session=0x1", "").body())
+            assertThat(beside.send("DELETE", "/api/v1/sessions?session=0x1", "").body())
                     .contains("NOT_HERE");
         }
     }
@@ -556,7 +556,7 @@ class ServerConsoleTest {
         client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
         client.create("/locks", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         client.create("/locks/one", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
-        assertThat(ask("DELETE", "sessions?session=" + Hex.of(client.getSessionId()))
+        assertThat(send("DELETE", "sessions?session=" + Hex.of(client.getSessionId()))
                         .statusCode())
                 .isEqualTo(403);
     }

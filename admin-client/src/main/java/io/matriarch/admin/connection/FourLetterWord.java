@@ -32,7 +32,7 @@ public final class FourLetterWord {
      * @throws NotAllowedException if the server does not allow or support the word
      * @throws IOException if the server is unreachable, the read times out, or the response is too long
      */
-    public static String ask(Network network, Address server, String word) throws IOException {
+    public static String send(Network network, Address server, String word) throws IOException {
         try (Socket socket = network.connect(server)) {
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             InputStream in = socket.getInputStream();

@@ -81,7 +81,7 @@ public final class EnsembleDiscovery {
     public EnsembleReport report() {
         Map<Address, @Nullable Long> known = new LinkedHashMap<>(given);
         known.putAll(discovered);
-        List<ServerReport> servers = ask(known);
+        List<ServerReport> servers = queryAll(known);
         Configuration members = query.members(servers);
         if (members == null && servers.stream().noneMatch(ServerReport::isStandalone)) {
             members = membership; // ZooKeeper servers provide no membership during an outage
@@ -108,10 +108,10 @@ public final class EnsembleDiscovery {
     }
 
     /** Queries each server on its own daemon thread, so that an unresponsive server does not delay the others. */
-    private List<ServerReport> ask(Map<Address, @Nullable Long> addresses) {
+    private List<ServerReport> queryAll(Map<Address, @Nullable Long> addresses) {
         List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
         addresses.forEach(
-                (address, sid) -> asked.add(CompletableFuture.supplyAsync(() -> query.ask(address, sid), task -> {
+                (address, sid) -> asked.add(CompletableFuture.supplyAsync(() -> query.report(address, sid), task -> {
                     Thread thread = new Thread(task, "matriarch-ask");
                     thread.setDaemon(true);
                     thread.start();
@@ -129,7 +129,7 @@ public final class EnsembleDiscovery {
                 .filter(server -> server.failure() == null)
                 .forEach(server -> responding.put(server.address(), server.sid()));
         servers.removeIf(server -> server.failure() == null);
-        servers.addAll(ask(responding));
+        servers.addAll(queryAll(responding));
     }
 
     /** Keeps one report of a server that responded at several addresses. */
@@ -195,7 +195,7 @@ public final class EnsembleDiscovery {
                 }
             }
         }
-        List<ServerReport> found = ask(missing);
+        List<ServerReport> found = queryAll(missing);
         found.replaceAll(server -> {
             long sid = Objects.requireNonNull(missing.get(server.address()));
             return server.failure() != null || isMember(server, sid, members, assumed.contains(server.address()))

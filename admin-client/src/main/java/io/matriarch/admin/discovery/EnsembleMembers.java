@@ -103,7 +103,7 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         List<String> refusals = new ArrayList<>();
         for (Address address : clientAddresses) {
             try (ReadingSession session = ReadingSession.open(address, network)) {
-                Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
+                Reply reply = session.call(new Request.GetData(DataTree.CONFIG, false));
                 if (reply.body() instanceof Response.Data data && data.data() != null) {
                     return parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address)
                             .withWildcardsAt(address.host());

@@ -159,7 +159,7 @@ public final class ReadingSession implements Closeable {
     }
 
     /** Sends one request and waits for its response. No other request may be outstanding. */
-    public Reply ask(Request request) throws CannotVerifyException {
+    public Reply call(Request request) throws CannotVerifyException {
         send(request);
         return receive();
     }

@@ -40,7 +40,7 @@ final class ServerQuery {
     }
 
     /** Queries a server. Does not throw: a failure is recorded in the report. */
-    ServerReport ask(Address address, @Nullable Long sid) {
+    ServerReport report(Address address, @Nullable Long sid) {
         try {
             List<String> warnings = new ArrayList<>();
             Map<String, String> sizes = new TreeMap<>();
@@ -110,7 +110,7 @@ final class ServerQuery {
             return null;
         }
         try (ReadingSession session = ReadingSession.open(server.address(), network)) {
-            Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
+            Reply reply = session.call(new Request.GetData(DataTree.CONFIG, false));
             if (!(reply.body() instanceof Response.Data data) || data.data() == null) {
                 return null;
             }
@@ -133,7 +133,7 @@ final class ServerQuery {
         long beganNanos = System.nanoTime();
         String answer;
         try {
-            answer = FourLetterWord.ask(network, address, "peer");
+            answer = FourLetterWord.send(network, address, "peer");
         } catch (FourLetterWord.NotAllowedException e) {
             return null;
         } catch (IOException e) {
@@ -190,7 +190,7 @@ final class ServerQuery {
             List<String> warnings,
             ServerReport.@Nullable Keeper keeper,
             @Nullable TreeUsage tree) {
-        ServerReport.FsyncLatency force = standing.forces() == 0
+        ServerReport.FsyncLatency fsync = standing.forces() == 0
                 ? null
                 : new ServerReport.FsyncLatency(standing.forceMedianMicros(), standing.forceMaxMicros());
         return new ServerReport(
@@ -203,7 +203,7 @@ final class ServerQuery {
                 standing.currentEpoch(),
                 standing.lastLogged(),
                 standing.clients(),
-                force,
+                fsync,
                 standing,
                 aheadMicros,
                 errorMicros,
@@ -214,7 +214,7 @@ final class ServerQuery {
 
     private ServerReport querySrvr(
             Address address, @Nullable Long sid, List<String> warnings, Map<String, String> sizes) throws IOException {
-        Map<String, String> srvrFields = lines(FourLetterWord.ask(network, address, "srvr"), ": ");
+        Map<String, String> srvrFields = lines(FourLetterWord.send(network, address, "srvr"), ": ");
         Map<String, String> more = queryFields(address, "mntr", "\t");
         Map<String, String> conf = sid == null ? queryFields(address, "conf", "=") : Map.of();
         String mode = srvrFields.getOrDefault("Mode", "");
@@ -231,7 +231,7 @@ final class ServerQuery {
                 zxid.epoch(),
                 zxid,
                 (int) Math.max(0, orZero(number(srvrFields.get("Connections"))) - 1),
-                force(more),
+                fsync(more),
                 null,
                 0,
                 0,
@@ -260,14 +260,14 @@ final class ServerQuery {
 
     private Map<String, String> queryFields(Address address, String word, String separator) {
         try {
-            return lines(FourLetterWord.ask(network, address, word), separator);
+            return lines(FourLetterWord.send(network, address, word), separator);
         } catch (IOException e) {
             return Map.of(); // not on the whitelist by default
         }
     }
 
     /** Compat: ZooKeeper reports fsync latency since 3.6, in whole milliseconds. */
-    private static ServerReport.@Nullable FsyncLatency force(Map<String, String> metrics) {
+    private static ServerReport.@Nullable FsyncLatency fsync(Map<String, String> metrics) {
         String average = metrics.get("zk_avg_fsynctime");
         Long max = number(metrics.get("zk_max_fsynctime"));
         try {

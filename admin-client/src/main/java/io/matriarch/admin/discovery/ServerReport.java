@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the epoch that the server would vote with
  * @param zxid the zxid that the server would vote with; for ZooKeeper, the last applied zxid
  * @param clients the number of client connections
- * @param force the fsync latency of the transaction log, or null if it is not reported
+ * @param fsync the fsync latency of the transaction log, or null if it is not reported
  * @param standing the full response to {@code peer}, or null for a ZooKeeper server
  * @param aheadMicros how far the server's clock is ahead of the local clock, or 0 if unknown
  * @param errorMicros the maximum error of {@code aheadMicros}
@@ -38,7 +38,7 @@ public record ServerReport(
         long epoch,
         Zxid zxid,
         int clients,
-        @Nullable FsyncLatency force,
+        @Nullable FsyncLatency fsync,
         @Nullable PeerAnswer standing,
         long aheadMicros,
         long errorMicros,
@@ -67,7 +67,7 @@ public record ServerReport(
             long epoch,
             Zxid zxid,
             int clients,
-            @Nullable FsyncLatency force,
+            @Nullable FsyncLatency fsync,
             @Nullable PeerAnswer standing,
             long aheadMicros,
             long errorMicros) {
@@ -81,7 +81,7 @@ public record ServerReport(
                 epoch,
                 zxid,
                 clients,
-                force,
+                fsync,
                 standing,
                 aheadMicros,
                 errorMicros,
@@ -105,7 +105,7 @@ public record ServerReport(
                 epoch,
                 zxid,
                 clients,
-                force,
+                fsync,
                 standing,
                 aheadMicros,
                 errorMicros,

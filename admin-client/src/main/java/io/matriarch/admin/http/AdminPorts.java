@@ -35,7 +35,7 @@ public final class AdminPorts {
     private static Optional<URI> query(Network network, Address server) {
         try {
             URI own = new URI(new JsonMapper()
-                    .readTree(FourLetterWord.ask(network, server, "peer"))
+                    .readTree(FourLetterWord.send(network, server, "peer"))
                     .path("adminUrl")
                     .asText());
             String host = own.getHost();

@@ -27,7 +27,7 @@ public final class JournalCollector {
         addresses.addAll(EnsembleDiscovery.otherMatriarchMembers(network, named));
         for (Address server : addresses) {
             try {
-                add(journals, Journal.read(FourLetterWord.ask(network, server, "jrnl"), server.toString()));
+                add(journals, Journal.read(FourLetterWord.send(network, server, "jrnl"), server.toString()));
             } catch (IOException e) {
                 String why = String.valueOf(e.getMessage());
                 String own = server + " ";

@@ -59,7 +59,7 @@ public final class LoadQuery {
     private List<LoadReport> reports(Address server, int seconds) throws IOException {
         List<LoadReport> reports = new ArrayList<>();
         while (reports.size() < seconds) {
-            String response = FourLetterWord.ask(network, server, "busy");
+            String response = FourLetterWord.send(network, server, "busy");
             try {
                 reports.add(mapper.readValue(response, LoadReport.class));
             } catch (JsonProcessingException e) {

@@ -112,8 +112,8 @@ public final class EnsembleOverview {
     /** Returns the leader's median fsync latency in microseconds, or -1 if it is not reported. */
     public long forceMicros() {
         ServerReport leader = ensemble.leader();
-        ServerReport.FsyncLatency force = leader == null ? null : leader.force();
-        return force == null ? -1 : force.medianMicros();
+        ServerReport.FsyncLatency fsync = leader == null ? null : leader.fsync();
+        return fsync == null ? -1 : fsync.medianMicros();
     }
 
     /**

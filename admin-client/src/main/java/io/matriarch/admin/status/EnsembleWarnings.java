@@ -128,11 +128,11 @@ public final class EnsembleWarnings {
         server.warnings().stream()
                 .filter(warning -> !LeaseWait.isWarning(warning))
                 .forEach(warning -> found.add(server.name() + ": " + warning));
-        ServerReport.FsyncLatency force = server.force();
-        if (force != null && (force.medianMicros() > SLOW_FSYNC_MICROS || force.maxMicros() > VERY_SLOW_FSYNC_MICROS)) {
-            found.add(server.name() + " has an fsync latency of " + millis(force.medianMicros()) + " ms, with a"
+        ServerReport.FsyncLatency fsync = server.fsync();
+        if (fsync != null && (fsync.medianMicros() > SLOW_FSYNC_MICROS || fsync.maxMicros() > VERY_SLOW_FSYNC_MICROS)) {
+            found.add(server.name() + " has an fsync latency of " + millis(fsync.medianMicros()) + " ms, with a"
                     + " maximum of "
-                    + millis(force.maxMicros()) + " ms: put dataLogDir on a dedicated disk");
+                    + millis(fsync.maxMicros()) + " ms: put dataLogDir on a dedicated disk");
         }
         PeerAnswer standing = server.standing();
         if (standing != null && standing.digestMismatches() > 0) {

@@ -73,9 +73,9 @@ public final class StatusJson {
         long lag = leader == null || server.isStandalone() ? 0 : SafeToStop.lag(leader, server);
         node.put("lag", lag == Long.MAX_VALUE ? null : lag);
         node.put("clients", server.clients());
-        ServerReport.FsyncLatency force = server.force();
-        node.put("forceMedianMicros", force == null ? null : force.medianMicros());
-        node.put("forceMaxMicros", force == null ? null : force.maxMicros());
+        ServerReport.FsyncLatency fsync = server.fsync();
+        node.put("forceMedianMicros", fsync == null ? null : fsync.medianMicros());
+        node.put("forceMaxMicros", fsync == null ? null : fsync.maxMicros());
         ServerReport.Keeper keeper = server.keeper();
         if (keeper != null) {
             keeper.flags().forEach(node.putArray("keeperFlags")::add);

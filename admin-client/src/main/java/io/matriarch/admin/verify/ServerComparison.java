@@ -116,7 +116,7 @@ public final class ServerComparison {
 
     /** Syncs the server, so that it is not behind the observer's copy of the leader's tree (CLIENT-22, CLIENT-R8). */
     private void catchUp() throws CannotVerifyException {
-        Reply reply = session.ask(new Request.Sync("/"));
+        Reply reply = session.call(new Request.Sync("/"));
         if (reply.err() != ErrorCode.OK) {
             throw new CannotVerifyException(session.server() + " cannot sync: " + ErrorCode.name(reply.err()));
         }

@@ -113,7 +113,7 @@ public final class Reports {
                 server.epoch(),
                 server.zxid(),
                 server.clients(),
-                server.force(),
+                server.fsync(),
                 server.standing(),
                 aheadMicros,
                 100);

@@ -131,7 +131,7 @@ enum Kinship {
         boolean isDenied = false;
         for (Address server : live.servers()) {
             try {
-                Matcher id = ID.matcher(FourLetterWord.ask(live.quickNetwork(), server, "peer"));
+                Matcher id = ID.matcher(FourLetterWord.send(live.quickNetwork(), server, "peer"));
                 if (id.find()) {
                     return new EnsembleId(Long.parseUnsignedLong(id.group(1), HEX));
                 }

@@ -96,7 +96,7 @@ final class LeaderLocator {
     /** Returns the last zxid that a serving server has applied. */
     static Zxid zxidOf(Network network, Address server) throws IOException {
         String prefix = "Zxid: ";
-        return FourLetterWord.ask(network, server, "srvr")
+        return FourLetterWord.send(network, server, "srvr")
                 .lines()
                 .filter(line -> line.startsWith(prefix))
                 .map(line ->

@@ -33,12 +33,12 @@ public record ClientLoad(
         List<String> errors = new ArrayList<>();
         for (Address server : new LinkedHashSet<>(servers)) {
             try {
-                String summary = FourLetterWord.ask(network, server, "srvr");
+                String summary = FourLetterWord.send(network, server, "srvr");
                 if (sum(summary, "Connections:") == null) {
                     throw new IOException("the server is not serving clients");
                 }
                 responses.append(summary).append('\n');
-                responses.append(FourLetterWord.ask(network, server, "mntr")).append('\n');
+                responses.append(FourLetterWord.send(network, server, "mntr")).append('\n');
             } catch (IOException e) {
                 errors.add("The load of " + server + " is not fully counted: " + e.getMessage());
             }

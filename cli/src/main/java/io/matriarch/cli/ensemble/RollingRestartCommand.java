@@ -152,7 +152,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         @Override
         public String handOver(ServerReport leader, ServerReport next) {
             try {
-                return FourLetterWord.ask(network, leader.address(), "lead " + next.sid() + "\n")
+                return FourLetterWord.send(network, leader.address(), "lead " + next.sid() + "\n")
                         .strip();
             } catch (IOException e) {
                 return "the request failed; the leader will transfer leadership when it shuts down";

@@ -87,7 +87,7 @@ public final class StatusCommand implements Callable<Integer> {
                 continue;
             }
             try {
-                journals.add(FourLetterWord.ask(network, server.address(), "jrnl"));
+                journals.add(FourLetterWord.send(network, server.address(), "jrnl"));
             } catch (IOException e) {
                 // The forecast can be made without this server's journal.
             }

@@ -75,8 +75,8 @@ final class StatusText {
                 "zxid", each(servers, server -> hasZxid(server) ? server.zxid().toString() : "-"));
         table.numbers("lag", each(servers, server -> lag(leader, server)));
         table.numbers(
-                "fsync ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::medianMicros)));
-        table.numbers("max ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::maxMicros)));
+                "fsync ms", each(servers, server -> millis(server.fsync(), ServerReport.FsyncLatency::medianMicros)));
+        table.numbers("max ms", each(servers, server -> millis(server.fsync(), ServerReport.FsyncLatency::maxMicros)));
         table.numbers("clients", each(servers, server -> Integer.toString(server.clients())));
         table.text("version", each(servers, server -> ServerRelease.of(server.version())
                 .text()));

@@ -84,7 +84,7 @@ public final class TransferLeaderCommand implements Callable<Integer> {
     private int transfer(Network network, Address server) throws IOException {
         long beganNanos = System.nanoTime();
         String answer =
-                FourLetterWord.ask(network, server, "lead " + target + "\n").strip();
+                FourLetterWord.send(network, server, "lead " + target + "\n").strip();
         if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
             spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
             return ExitCode.OK;
@@ -106,7 +106,7 @@ public final class TransferLeaderCommand implements Callable<Integer> {
 
     /** Waits until the queried server is serving again, as the new leader or as its follower. */
     private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
-        while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
+        while (!FourLetterWord.send(network, asked, "srvr").contains("\nMode: ")) {
             if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
                 throw new IOException("the server did not resume serving within " + SERVICE_SECONDS
                         + " s of the leadership transfer");

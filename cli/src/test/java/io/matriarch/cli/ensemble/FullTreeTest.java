@@ -50,12 +50,12 @@ class FullTreeTest {
                 assertThat(tree.path("freeBytes").asLong()).isBetween(1L, 15_000L);
                 assertThat(overview(network, address).path("warnings").toString())
                         .contains("heap");
-                assertThat(FourLetterWord.ask(network, address, "mntr"))
+                assertThat(FourLetterWord.send(network, address, "mntr"))
                         .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1");
 
                 client.delete("/large", -1);
                 create(client, "/more", 20_000);
-                assertThat(FourLetterWord.ask(network, address, "peer")).doesNotContain("heap");
+                assertThat(FourLetterWord.send(network, address, "peer")).doesNotContain("heap");
             } finally {
                 client.close();
             }

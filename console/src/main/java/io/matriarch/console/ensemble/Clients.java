@@ -88,7 +88,7 @@ public final class Clients {
         List<String> silent = new ArrayList<>();
         String dump = null;
         for (Address server : overview.answering()) {
-            String answer = monitor.ask(server, "cons");
+            String answer = monitor.sendWord(server, "cons");
             if (answer == null) {
                 silent.add(server.toString());
                 continue;
@@ -99,7 +99,7 @@ public final class Clients {
                     found.add(client(parts.group(1), server.toString(), parts.group(2)));
                 }
             });
-            dump = dump == null ? monitor.ask(server, "dump") : dump;
+            dump = dump == null ? monitor.sendWord(server, "dump") : dump;
         }
         found.removeIf(client -> client.session().isEmpty());
         found.sort(Comparator.comparingDouble(Client::requests).reversed().thenComparing(Client::address));
@@ -210,7 +210,7 @@ public final class Clients {
         if (server != null) {
             paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
         }
-        String answer = paths == null ? monitor.ask(Address.parse(client.server()), "wchc") : null;
+        String answer = paths == null ? monitor.sendWord(Address.parse(client.server()), "wchc") : null;
         if (answer != null && !answer.contains("not in the whitelist")) {
             paths = new SessionPaths(answer).of(client.session());
         }

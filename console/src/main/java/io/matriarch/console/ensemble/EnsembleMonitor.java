@@ -125,7 +125,7 @@ public final class EnsembleMonitor {
         }
         List<String> answers = new ArrayList<>();
         for (Address server : now.withJournal()) {
-            String answer = ask(server, "jrnl");
+            String answer = sendWord(server, "jrnl");
             if (answer != null) {
                 answers.add(answer);
             }
@@ -145,9 +145,9 @@ public final class EnsembleMonitor {
 
     /** Sends a four-letter word; returns null if the server is unreachable or rejects it. */
     @Nullable
-    String ask(Address server, String word) {
+    String sendWord(Address server, String word) {
         try {
-            return FourLetterWord.ask(network, server, word);
+            return FourLetterWord.send(network, server, word);
         } catch (IOException e) {
             return null;
         }
@@ -174,7 +174,7 @@ public final class EnsembleMonitor {
         EnsembleOverview now = overview();
         long received = 0;
         for (Address server : now.answering()) {
-            String answer = ask(server, "srvr");
+            String answer = sendWord(server, "srvr");
             received += answer == null
                     ? 0
                     : answer.lines()

@@ -110,7 +110,7 @@ class LoadClientTest {
     }
 
     private static long mntr(ServerProcess server, String key) throws IOException {
-        return FourLetterWord.ask(server.clientAddress(), "mntr", BOUND)
+        return FourLetterWord.send(server.clientAddress(), "mntr", BOUND)
                 .lines()
                 .filter(line -> line.startsWith(key + "\t"))
                 .mapToLong(line -> Long.parseLong(line.substring(key.length() + 1)))

@@ -38,7 +38,7 @@ class SwarmTest {
                 writer.serve(RequestGenerator.createEach("/tree"), 1, BOUND);
                 writer.serve(RequestGenerator.createChildren("/tree", 50, 100), 4, BOUND);
                 swarm.serve(RequestGenerator.join("/crowd"), 2, BOUND);
-                String seen = FourLetterWord.ask(server, "mntr", BOUND);
+                String seen = FourLetterWord.send(server, "mntr", BOUND);
                 assertThat(seen)
                         .contains("zk_ephemerals_count\t" + CLIENTS)
                         .contains("zk_watch_count\t" + CLIENTS)
@@ -52,7 +52,7 @@ class SwarmTest {
 
                 swarm.leave();
                 swarm.serve(RequestGenerator.join("/crowd"), 2, BOUND);
-                assertThat(FourLetterWord.ask(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
+                assertThat(FourLetterWord.send(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
 
                 long answers = swarm.load(
                                 RequestGenerator.syncAndRead("/crowd"), 1, Duration.ZERO, Duration.ofMillis(200))
@@ -60,7 +60,7 @@ class SwarmTest {
                         .getTotalCount();
                 assertThat(answers).isPositive();
                 ShortSession.use(server, 1);
-                assertThat(FourLetterWord.ask(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
+                assertThat(FourLetterWord.send(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
                 assertThatThrownBy(() -> swarm.serve(RequestGenerator.read("/missing"), 1, BOUND))
                         .hasMessage("a request was refused with error -101");
             }

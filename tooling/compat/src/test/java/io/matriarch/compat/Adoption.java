@@ -34,7 +34,7 @@ final class Adoption {
     private static final String START = "matriarch server ";
 
     private final EnsembleProcess ensemble;
-    private final Map<ServerProcess, Process> ours = new LinkedHashMap<>();
+    private final Map<ServerProcess, Process> matriarch = new LinkedHashMap<>();
 
     /** Of Apache's servers that are laid out and do not run. */
     Adoption(EnsembleProcess ensemble) {
@@ -57,7 +57,7 @@ final class Adoption {
                 awaitWrites(writer);
             }
             for (ServerProcess server : inOrder) {
-                stopOurs(server);
+                stopMatriarch(server);
                 server.startAs(Flavor.APACHE);
                 awaitServing(server);
                 awaitWrites(writer);
@@ -69,7 +69,7 @@ final class Adoption {
                     .toList();
             return new Verdict().requireAll(paths, trees).requireEqual(trees).requireSession(writer);
         } finally {
-            ours.values().forEach(Process::destroyForcibly);
+            matriarch.values().forEach(Process::destroyForcibly);
         }
     }
 
@@ -95,7 +95,7 @@ final class Adoption {
             }
             if (command.contains(START)) {
                 // So that the process is the server's.
-                ours.put(
+                matriarch.put(
                         server,
                         shell(
                                 command.replace(START, "exec " + START),
@@ -129,8 +129,8 @@ final class Adoption {
                 .start();
     }
 
-    private void stopOurs(ServerProcess server) throws InterruptedException {
-        Process process = ours.get(server);
+    private void stopMatriarch(ServerProcess server) throws InterruptedException {
+        Process process = matriarch.get(server);
         assertThat(process).isNotNull();
         process.destroy();
         assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
@@ -143,7 +143,7 @@ final class Adoption {
 
     private static boolean isServing(ServerProcess server) {
         try {
-            return FourLetterWord.ask(server.clientAddress(), "srvr", ANSWER_BOUND)
+            return FourLetterWord.send(server.clientAddress(), "srvr", ANSWER_BOUND)
                     .contains("Mode: ");
         } catch (IOException notListening) {
             return false;

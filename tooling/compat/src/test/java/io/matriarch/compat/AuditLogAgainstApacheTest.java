@@ -46,20 +46,20 @@ class AuditLogAgainstApacheTest {
                 options -> options.withSetting("audit.enable", "true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
-        ServerProcess theirs = ensemble.server(1);
-        ServerProcess ours = ensemble.server(2);
-        writeThrough(theirs, "/t");
-        writeThrough(ours, "/o");
+        ServerProcess zooKeeper = ensemble.server(1);
+        ServerProcess matriarch = ensemble.server(2);
+        writeThrough(zooKeeper, "/t");
+        writeThrough(matriarch, "/o");
         await("the last line on both")
                 .atMost(Clients.SERVING_BOUND)
-                .until(() -> hasEnd(lines(theirs, "/o")) && hasEnd(lines(ours, "/o")));
+                .until(() -> hasEnd(lines(zooKeeper, "/o")) && hasEnd(lines(matriarch, "/o")));
 
-        assertThat(lines(theirs, "/t")).as("the oracle records").hasSizeGreaterThan(15);
-        assertThat(lines(ours, "/o")).as("through the server itself").isEqualTo(lines(theirs, "/t"));
-        assertThat(lines(ours, "/t")).as("through another server").isEqualTo(lines(theirs, "/o"));
-        assertThat(all(ours).get(0)).isEqualTo(all(theirs).get(0)).contains("operation=serverStart");
-        ours.stop();
-        assertThat(all(ours)).last().asString().contains("operation=serverStop\tresult=invoked");
+        assertThat(lines(zooKeeper, "/t")).as("the oracle records").hasSizeGreaterThan(15);
+        assertThat(lines(matriarch, "/o")).as("through the server itself").isEqualTo(lines(zooKeeper, "/t"));
+        assertThat(lines(matriarch, "/t")).as("through another server").isEqualTo(lines(zooKeeper, "/o"));
+        assertThat(all(matriarch).get(0)).isEqualTo(all(zooKeeper).get(0)).contains("operation=serverStart");
+        matriarch.stop();
+        assertThat(all(matriarch)).last().asString().contains("operation=serverStop\tresult=invoked");
     }
 
     private static void writeThrough(ServerProcess server, String root) throws Exception {

@@ -49,10 +49,10 @@ class CClientTest {
     @Test
     void answersAreThoseOfApache() throws Exception {
         assumeTrue(Files.isExecutable(CLIENT), "Debian's zookeeper-bin is not installed");
-        List<String> ours =
+        List<String> matriarch =
                 talk(SERVERS.start("own-c", List.of(Servers.underTest())).connectString());
-        assertThat(ours).hasSizeGreaterThan(COMMANDS.size() / 2);
-        assertThat(ours)
+        assertThat(matriarch).hasSizeGreaterThan(COMMANDS.size() / 2);
+        assertThat(matriarch)
                 .isEqualTo(
                         talk(SERVERS.start("apache-c", List.of(Flavor.APACHE)).connectString()));
     }
@@ -62,7 +62,7 @@ class CClientTest {
         Process client = new ProcessBuilder(CLIENT.toString(), "-h", server)
                 .redirectErrorStream(true)
                 .start();
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
         try (BufferedReader out = client.inputReader();
                 Writer in = client.outputWriter()) {
             in.write(String.join("\n", COMMANDS) + "\n");
@@ -70,12 +70,12 @@ class CClientTest {
             String line = out.readLine();
             while (line != null && !line.startsWith("/last: rc")) {
                 if (line.contains("rc =") || line.startsWith("\t") || line.contains("value")) {
-                    told.add(line.strip().replaceFirst("(time|zxid) ?=.*", "$1"));
+                    reported.add(line.strip().replaceFirst("(time|zxid) ?=.*", "$1"));
                 }
                 line = out.readLine();
             }
             assertThat(line)
-                    .as("the answer to the last command, after %s", told)
+                    .as("the answer to the last command, after %s", reported)
                     .isNotNull();
             in.write("quit\n");
         } finally {
@@ -83,6 +83,6 @@ class CClientTest {
                             || client.destroyForcibly().waitFor() != 0)
                     .isTrue();
         }
-        return told;
+        return reported;
     }
 }

@@ -61,10 +61,10 @@ class FloodsAgainstApacheTest {
                 client.close();
             }
             assertThat(served).as("%s", server).isEqualTo(TOKENS);
-            assertThat(figure(server, "zk_connection_rejected"))
+            assertThat(metric(server, "zk_connection_rejected"))
                     .as("%s", server)
                     .isEqualTo(TOKENS);
-            assertThat(figure(server, "zk_max_connection_token_deficit"))
+            assertThat(metric(server, "zk_max_connection_token_deficit"))
                     .as("%s", server)
                     .isEqualTo(TOKENS);
         }
@@ -99,15 +99,15 @@ class FloodsAgainstApacheTest {
                 outcome = e.code().name();
             }
             assertThat(outcome).as("%s", server).isEqualTo("CONNECTIONLOSS");
-            assertThat(figure(server, "zk_large_requests_rejected"))
+            assertThat(metric(server, "zk_large_requests_rejected"))
                     .as("%s", server)
                     .isPositive();
             Clients.close(client);
         }
     }
 
-    private static long figure(ServerProcess server, String name) throws IOException {
-        return FourLetterWord.ask(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
+    private static long metric(ServerProcess server, String name) throws IOException {
+        return FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
                 .lines()
                 .filter(line -> line.startsWith(name + "\t"))
                 .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length() + 1)))

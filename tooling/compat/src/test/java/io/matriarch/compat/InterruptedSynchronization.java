@@ -110,9 +110,9 @@ final class InterruptedSynchronization {
 
     /** Whose servers meet, and what is sent when a learner is ahead. */
     enum Pair {
-        OURS_JOINS_APACHES(Flavor.APACHE, Method.TRUNC),
-        APACHES_JOINS_OURS(Flavor.MATRIARCH, Method.SNAP),
-        OURS_JOINS_OURS(Flavor.MATRIARCH, Method.TRUNC);
+        MATRIARCH_JOINS_ZOOKEEPER(Flavor.APACHE, Method.TRUNC),
+        ZOOKEEPER_JOINS_MATRIARCH(Flavor.MATRIARCH, Method.SNAP),
+        MATRIARCH_JOINS_MATRIARCH(Flavor.MATRIARCH, Method.TRUNC);
 
         private final Flavor leader;
         private final Method whenAhead;
@@ -123,7 +123,7 @@ final class InterruptedSynchronization {
         }
 
         private Flavor learner() {
-            return this == APACHES_JOINS_OURS ? Flavor.APACHE : Flavor.MATRIARCH;
+            return this == ZOOKEEPER_JOINS_MATRIARCH ? Flavor.APACHE : Flavor.MATRIARCH;
         }
 
         /** Lays the ensemble out. */

@@ -119,9 +119,10 @@ class KerberosMixedEnsembleMatrix {
             EnsembleProcess ensemble = SERVERS.create(
                     "stranger-" + stranger, List.of(other, stranger), options -> secured(options, "elsewhere.conf"));
             ensemble.startAll();
-            ServerProcess ours = oursOf(ensemble);
-            await("%s says whom it refuses".formatted(ours)).atMost(BOUND).until(() -> Files.readString(ours.log())
-                    .contains("whose host is not an ensemble member"));
+            ServerProcess matriarch = matriarchOf(ensemble);
+            await("%s says whom it refuses".formatted(matriarch))
+                    .atMost(BOUND)
+                    .until(() -> Files.readString(matriarch.log()).contains("whose host is not an ensemble member"));
             await("nobody finds a second server")
                     .during(Duration.ofSeconds(3))
                     .atMost(Duration.ofSeconds(20))
@@ -131,7 +132,7 @@ class KerberosMixedEnsembleMatrix {
         }
     }
 
-    private static ServerProcess oursOf(EnsembleProcess ensemble) {
+    private static ServerProcess matriarchOf(EnsembleProcess ensemble) {
         return ensemble.servers().stream()
                 .filter(server -> server.toString().contains(Servers.underTest().label()))
                 .findFirst()

@@ -112,15 +112,15 @@ class LockLayoutTest {
     @Test
     void curatorSemaphore() throws Exception {
         InterProcessSemaphoreV2 semaphore = new InterProcessSemaphoreV2(curator, "/permits", 2);
-        Lock theirs =
+        Lock ofCurator =
                 timeout -> Optional.<Lease>ofNullable(semaphore.acquire(timeout.toMillis(), TimeUnit.MILLISECONDS));
         Lock own = session.semaphore("/permits", 2, LockLayout.CURATOR)::tryAcquire;
 
-        assertShared(own, theirs);
+        assertShared(own, ofCurator);
         HeldLock first = session.semaphore("/permits", 2, LockLayout.CURATOR)
                 .tryAcquire(LONG)
                 .orElseThrow();
-        assertExclusive(own, theirs);
+        assertExclusive(own, ofCurator);
         first.close();
     }
 

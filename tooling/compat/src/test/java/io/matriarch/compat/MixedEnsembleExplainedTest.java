@@ -18,8 +18,8 @@ class MixedEnsembleExplainedTest {
 
     @Test
     void statusSafeToStopAndExplainTellOfApachesServerWhatItShows() throws Exception {
-        Flavor ours = Servers.underTest();
-        EnsembleProcess ensemble = SERVERS.start("explained", List.of(ours, ours, Flavor.APACHE));
+        Flavor matriarch = Servers.underTest();
+        EnsembleProcess ensemble = SERVERS.start("explained", List.of(matriarch, matriarch, Flavor.APACHE));
         try {
             String servers = ensemble.connectString();
             ServerProcess first = ensemble.leader();
@@ -32,7 +32,7 @@ class MixedEnsembleExplainedTest {
                     .isZero();
 
             ensemble.server(3).kill();
-            ServerProcess next = awaitLeaderOfOurs(ensemble);
+            ServerProcess next = awaitMatriarchLeader(ensemble);
             CommandRun verdict =
                     CommandRun.of("ensemble", "safe-to-stop", Integer.toString(next.sid()), "--servers", servers);
             assertThat(verdict.exit()).as("%s", verdict.text()).isEqualTo(1);
@@ -53,7 +53,7 @@ class MixedEnsembleExplainedTest {
     }
 
     /** Where Apache's server led, the others elect one of themselves; where it did not, one of them leads already. */
-    private static ServerProcess awaitLeaderOfOurs(EnsembleProcess ensemble) {
+    private static ServerProcess awaitMatriarchLeader(EnsembleProcess ensemble) {
         ensemble.awaitServing(Clients.SERVING_BOUND);
         return ensemble.leader();
     }

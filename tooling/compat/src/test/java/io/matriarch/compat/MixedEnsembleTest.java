@@ -25,10 +25,10 @@ class MixedEnsembleTest {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         return Stream.of(
-                Arguments.of("two of ours, one of Apache's", List.of(ours, ours, Flavor.APACHE)),
-                Arguments.of("one of ours, two of Apache's", List.of(Flavor.APACHE, Flavor.APACHE, ours)));
+                Arguments.of("two of ours, one of Apache's", List.of(matriarch, matriarch, Flavor.APACHE)),
+                Arguments.of("one of ours, two of Apache's", List.of(Flavor.APACHE, Flavor.APACHE, matriarch)));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -39,9 +39,10 @@ class MonitorKeysTest {
 
     @Test
     void standalone() throws IOException {
-        ServerProcess theirs = SERVERS.start("apache", List.of(Flavor.APACHE)).server(1);
+        ServerProcess zooKeeper =
+                SERVERS.start("apache", List.of(Flavor.APACHE)).server(1);
         ServerProcess own = SERVERS.start("own", List.of(Servers.underTest())).server(1);
-        compare(keys(own), keys(theirs), documented());
+        compare(keys(own), keys(zooKeeper), documented());
     }
 
     @Test
@@ -50,17 +51,17 @@ class MonitorKeysTest {
         EnsembleProcess mixed = SERVERS.create("mixed", flavors, UnaryOperator.identity());
         mixed.startAll();
         mixed.awaitServing(Duration.ofMinutes(3));
-        Map<String, Kind> theirs = keys(mixed.server(1));
+        Map<String, Kind> zooKeeper = keys(mixed.server(1));
         Map<String, Kind> own = keys(mixed.server(2));
         assertThat(own).containsKeys("zk_peer_state", "zk_quorum_size", "zk_synced_observers");
-        compare(own, theirs, documented());
+        compare(own, zooKeeper, documented());
     }
 
-    private static void compare(Map<String, Kind> own, Map<String, Kind> theirs, Set<String> documented) {
-        assertThat(theirs).hasSizeGreaterThan(300);
+    private static void compare(Map<String, Kind> own, Map<String, Kind> zooKeeper, Set<String> documented) {
+        assertThat(zooKeeper).hasSizeGreaterThan(300);
         Set<String> missing = new TreeSet<>();
         Set<String> different = new TreeSet<>();
-        theirs.forEach((key, kind) -> {
+        zooKeeper.forEach((key, kind) -> {
             if (!own.containsKey(key)) {
                 // Which znodes have a figure depends on what was written.
                 if (!key.endsWith("_per_namespace") && documented.stream().noneMatch(key::endsWith)) {
@@ -76,7 +77,7 @@ class MonitorKeysTest {
 
     private static Map<String, Kind> keys(ServerProcess server) throws IOException {
         Map<String, Kind> keys = new TreeMap<>();
-        for (String line : FourLetterWord.ask(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
+        for (String line : FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
                 .lines()
                 .toList()) {
             String[] parts = line.split("\t", 2);

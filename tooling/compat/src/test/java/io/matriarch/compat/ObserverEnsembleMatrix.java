@@ -27,12 +27,14 @@ class ObserverEnsembleMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         Flavor apache = Flavor.APACHE;
         return Stream.of(
-                Arguments.of("ours observes two of ours and one of Apache's", List.of(ours, ours, apache, ours)),
-                Arguments.of("ours observes Apache's", List.of(apache, apache, ours)),
-                Arguments.of("Apache's observes ours", List.of(ours, ours, apache)));
+                Arguments.of(
+                        "ours observes two of ours and one of Apache's",
+                        List.of(matriarch, matriarch, apache, matriarch)),
+                Arguments.of("ours observes Apache's", List.of(apache, apache, matriarch)),
+                Arguments.of("Apache's observes ours", List.of(matriarch, matriarch, apache)));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -37,12 +37,18 @@ class ObserverMasterEnsembleMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         Flavor apache = Flavor.APACHE;
         return Stream.of(
-                Arguments.of("observers of both at followers of ours", List.of(ours, ours, ours, apache, ours)),
-                Arguments.of("observers of ours at followers of Apaches", List.of(apache, apache, apache, ours, ours)),
-                Arguments.of("observers of both at followers of both", List.of(apache, ours, ours, apache, ours)));
+                Arguments.of(
+                        "observers of both at followers of ours",
+                        List.of(matriarch, matriarch, matriarch, apache, matriarch)),
+                Arguments.of(
+                        "observers of ours at followers of Apaches",
+                        List.of(apache, apache, apache, matriarch, matriarch)),
+                Arguments.of(
+                        "observers of both at followers of both",
+                        List.of(apache, matriarch, matriarch, apache, matriarch)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -120,7 +126,7 @@ class ObserverMasterEnsembleMatrix {
 
     private static Optional<Integer> masterId(ServerProcess observer) {
         try {
-            return FourLetterWord.ask(observer.clientAddress(), "mntr", Duration.ofSeconds(5))
+            return FourLetterWord.send(observer.clientAddress(), "mntr", Duration.ofSeconds(5))
                     .lines()
                     .filter(line -> line.startsWith("zk_observer_master_id\t"))
                     .map(line -> (int) Double.parseDouble(line.split("\t")[1]))

@@ -74,9 +74,9 @@ final class OperatorView {
             while (link.find()) {
                 askCommand(each, link.group(1));
             }
-            Matcher figure = TYPE.matcher(get(each, "/metrics"));
-            while (figure.find()) {
-                types.put("metrics/" + figure.group(1), figure.group(2));
+            Matcher metric = TYPE.matcher(get(each, "/metrics"));
+            while (metric.find()) {
+                types.put("metrics/" + metric.group(1), metric.group(2));
             }
         }
     }
@@ -119,7 +119,7 @@ final class OperatorView {
     }
 
     private void askMntr() throws IOException {
-        FourLetterWord.ask(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
+        FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND)
                 .lines()
                 .map(line -> line.split("\t", 2))
                 .forEach(line -> types.put(

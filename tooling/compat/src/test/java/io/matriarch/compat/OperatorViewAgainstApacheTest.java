@@ -36,14 +36,14 @@ class OperatorViewAgainstApacheTest {
         Set<String> needless = new TreeSet<>(documented);
         Map<String, String> missing = new TreeMap<>();
         for (int count : List.of(1, 4)) {
-            Map<String, Map<String, String>> theirs = views("apache" + count, Flavor.APACHE, count);
-            Map<String, Map<String, String>> ours = views("ours" + count, Servers.underTest(), count);
-            assertThat(ours.keySet()).isEqualTo(theirs.keySet());
-            theirs.forEach((role, all) -> {
-                Map<String, String> own = ours.get(role);
+            Map<String, Map<String, String>> zooKeeper = views("apache" + count, Flavor.APACHE, count);
+            Map<String, Map<String, String>> matriarch = views("ours" + count, Servers.underTest(), count);
+            assertThat(matriarch.keySet()).isEqualTo(zooKeeper.keySet());
+            zooKeeper.forEach((role, all) -> {
+                Map<String, String> own = matriarch.get(role);
                 assertThat(all).as(role).hasSizeGreaterThan(500);
                 all.forEach((name, type) -> {
-                    String word = figureOf(name, documented);
+                    String word = metricOf(name, documented);
                     if (type.equals(own.get(name))) {
                         return;
                     }
@@ -59,7 +59,7 @@ class OperatorViewAgainstApacheTest {
     }
 
     /** As the manual calls it: a summary has more than one key. */
-    private static String figureOf(String name, Set<String> documented) {
+    private static String metricOf(String name, Set<String> documented) {
         String key = name.substring(name.lastIndexOf('/') + 1).replaceFirst("^zk_", "");
         return documented.contains(key) ? key : key.replaceFirst("_(count|sum)$", "");
     }

@@ -46,12 +46,12 @@ class ReconfigTest {
     private List<String> serverLines;
 
     static Stream<Arguments> mixtures() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         Flavor apache = Flavor.APACHE;
         return Stream.of(
-                Arguments.of("ours only", List.of(ours, ours, ours, ours)),
-                Arguments.of("ours leads Apache's", List.of(apache, apache, ours, apache)),
-                Arguments.of("Apache's leads ours", List.of(ours, ours, apache, ours)));
+                Arguments.of("ours only", List.of(matriarch, matriarch, matriarch, matriarch)),
+                Arguments.of("ours leads Apache's", List.of(apache, apache, matriarch, apache)),
+                Arguments.of("Apache's leads ours", List.of(matriarch, matriarch, apache, matriarch)));
     }
 
     @ParameterizedTest(name = "{0}")

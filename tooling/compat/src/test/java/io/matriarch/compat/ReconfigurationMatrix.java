@@ -14,17 +14,17 @@ class ReconfigurationMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     @Test
-    void portsMoveOfOursAlone() throws Exception {
+    void portsMoveWithOnlyMatriarchServers() throws Exception {
         new PortsMove(SERVERS, "ours", Collections.nCopies(3, Servers.underTest())).run();
     }
 
     @Test
-    void portsMoveWhileOursLeadsApaches() throws Exception {
+    void portsMoveWhileMatriarchLeadsZooKeeper() throws Exception {
         new PortsMove(SERVERS, "ours-leads", List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest())).run();
     }
 
     @Test
-    void portsMoveWhileApachesLeadsOurs() throws Exception {
+    void portsMoveWhileZooKeeperLeadsMatriarch() throws Exception {
         new PortsMove(SERVERS, "apaches-leads", List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE)).run();
     }
 }

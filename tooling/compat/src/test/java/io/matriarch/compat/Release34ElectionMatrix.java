@@ -22,7 +22,7 @@ class Release34ElectionMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static List<Flavor> oursAt(int sid) {
+    private static List<Flavor> matriarchAt(int sid) {
         List<Flavor> flavors = new ArrayList<>(Collections.nCopies(3, Flavor.APACHE));
         flavors.set(sid - 1, Servers.underTest());
         return flavors;
@@ -30,8 +30,8 @@ class Release34ElectionMatrix {
 
     @ParameterizedTest(name = "ours is server {0}")
     @ValueSource(ints = {1, 2, 3})
-    void theHighestIdOfThoseThatRunLeads(int ours) throws Exception {
-        EnsembleProcess ensemble = Release34.create(SERVERS, "highest-" + ours, "0", oursAt(ours));
+    void theHighestIdOfThoseThatRunLeads(int matriarch) throws Exception {
+        EnsembleProcess ensemble = Release34.create(SERVERS, "highest-" + matriarch, "0", matriarchAt(matriarch));
         ensemble.server(3).start();
         ensemble.server(1).start();
         ensemble.awaitServing(Release34.BOUND);
@@ -51,7 +51,7 @@ class Release34ElectionMatrix {
     @ParameterizedTest(name = "electionAlg={0}, server {1} has the newer epoch")
     @CsvSource({"0, 1", "0, 2", "1, 1", "1, 2"})
     void aNewerEpochLeadsThoughAnOlderOneHasTheLongerLog(String algorithm, int newer) throws Exception {
-        EnsembleProcess ensemble = Release34.create(SERVERS, "epochs-" + newer, algorithm, oursAt(2));
+        EnsembleProcess ensemble = Release34.create(SERVERS, "epochs-" + newer, algorithm, matriarchAt(2));
         ensemble.server(1).start();
         ensemble.server(2).start();
         ensemble.awaitServing(Release34.BOUND);

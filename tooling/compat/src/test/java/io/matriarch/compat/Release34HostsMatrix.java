@@ -41,7 +41,7 @@ class Release34HostsMatrix {
      * that has lost its leader may read nothing for minutes, and elects once it was started anew.
      */
     @Test
-    void oldServersWithChallengesElectWithOursOnceTheyAreStartedAnew() throws Exception {
+    void oldServersWithChallengesElectWithMatriarchOnceTheyAreRestarted() throws Exception {
         try (HostedEnsemble hosted = create("left-alone", "2", Flavor.APACHE, Flavor.APACHE, Servers.underTest())) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2, 3);
@@ -124,7 +124,7 @@ class Release34HostsMatrix {
 
     /** ELECTION-9.3, c: it hears the old votes of both others at once, and they follow somebody. */
     @Test
-    void oursStartsLateAndNeverLeads() throws Exception {
+    void matriarchStartsLateAndNeverLeads() throws Exception {
         try (HostedEnsemble hosted = create("late", "1", Flavor.APACHE, Flavor.APACHE, Servers.underTest())) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2);
@@ -138,7 +138,7 @@ class Release34HostsMatrix {
 
     /** ELECTION-9.3, b. */
     @Test
-    void oursNeverSaysThatItFollowsTheDeadLeader() throws Exception {
+    void matriarchNeverSaysThatItFollowsTheDeadLeader() throws Exception {
         try (HostedEnsemble hosted = create("dead", "1", Flavor.APACHE, Servers.underTest(), Flavor.APACHE)) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2, 3);

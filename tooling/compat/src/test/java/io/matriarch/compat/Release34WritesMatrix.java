@@ -41,23 +41,23 @@ class Release34WritesMatrix {
     void allTreesStayTheSame(String algorithm) throws Exception {
         EnsembleProcess ensemble = Release34.start(
                 SERVERS, "writes", algorithm, List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE));
-        ServerProcess ours = ensemble.server(2);
-        if (ours.status().orElseThrow().isLeader()) { // server 3 started too late to win
-            ours.kill();
+        ServerProcess matriarch = ensemble.server(2);
+        if (matriarch.status().orElseThrow().isLeader()) { // server 3 started too late to win
+            matriarch.kill();
             ensemble.awaitServing(Release34.BOUND);
-            ours.start();
+            matriarch.start();
             ensemble.awaitServing(Release34.BOUND);
         }
         List<String> modes = new ArrayList<>();
-        modes.add(ours.status().orElseThrow().mode());
-        writeThrough(ours, "/follower");
+        modes.add(matriarch.status().orElseThrow().mode());
+        writeThrough(matriarch, "/follower");
         Release34.requireSameTrees(ensemble);
         ensemble.server(3).kill();
         ensemble.awaitServing(Release34.BOUND);
         ensemble.server(3).start();
         ensemble.awaitServing(Release34.BOUND);
-        modes.add(ours.status().orElseThrow().mode());
-        writeThrough(ours, "/leader");
+        modes.add(matriarch.status().orElseThrow().mode());
+        writeThrough(matriarch, "/leader");
         Release34.requireSameTrees(ensemble);
         assertThat(modes).containsExactly("follower", "leader");
         ensemble.close();

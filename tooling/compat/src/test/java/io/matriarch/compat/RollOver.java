@@ -44,7 +44,7 @@ final class RollOver {
      * @param ours by the writers whose server is ours
      * @param apaches by the others
      */
-    record Outcome(int acknowledged, int rollOvers, int stepsDown, Noticed ours, Noticed apaches) {}
+    record Outcome(int acknowledged, int rollOvers, int stepsDown, Noticed matriarch, Noticed apaches) {}
 
     /**
      * What some clients noticed.

@@ -18,18 +18,18 @@ class RollOverMatrix {
 
     /** Ours are a quorum: they go on together, and Apache's comes back. */
     @Test
-    void oneOfApachesAmongOurs() throws Exception {
+    void oneZooKeeperAmongMatriarch() throws Exception {
         List<Flavor> flavors = List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest());
         RollOver.Outcome outcome = new RollOver(SERVERS, "two-of-ours", flavors, LAST_COUNTER).run();
         assertThat(outcome.rollOvers()).isGreaterThan(1);
         assertThat(outcome.stepsDown()).isZero();
-        assertThat(outcome.ours().errors()).isZero();
-        assertThat(outcome.ours().reconnects()).isZero();
+        assertThat(outcome.matriarch().errors()).isZero();
+        assertThat(outcome.matriarch().reconnects()).isZero();
     }
 
     /** Ours alone is none: it steps down at the last id, as Apache's do. */
     @Test
-    void oneOfOursAmongApaches() throws Exception {
+    void oneMatriarchAmongZooKeeper() throws Exception {
         List<Flavor> flavors = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
         RollOver.Outcome outcome = new RollOver(SERVERS, "one-of-ours", flavors, LAST_COUNTER).run();
         assertThat(outcome.rollOvers()).isZero();

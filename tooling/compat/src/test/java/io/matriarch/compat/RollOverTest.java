@@ -19,7 +19,7 @@ class RollOverTest {
                 new RollOver(SERVERS, "ours", Collections.nCopies(3, Servers.underTest()), 400).run();
         assertThat(outcome.rollOvers()).isGreaterThan(1);
         assertThat(outcome.stepsDown()).isZero();
-        assertThat(outcome.ours().errors()).isZero();
-        assertThat(outcome.ours().reconnects()).isZero();
+        assertThat(outcome.matriarch().errors()).isZero();
+        assertThat(outcome.matriarch().reconnects()).isZero();
     }
 }

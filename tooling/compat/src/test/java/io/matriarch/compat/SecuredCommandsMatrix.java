@@ -129,9 +129,9 @@ class SecuredCommandsMatrix {
         ZKClientConfig config = new ZKClientConfig(settings);
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
         ZooKeeper owner = new ZooKeeper(secure, 30_000, event -> {}, config);
-        try (BufferedReader said = witness.inputReader()) {
+        try (BufferedReader output = witness.inputReader()) {
             owner.create("/mine", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            while (!said.readLine().contains("listening at")) {
+            while (!output.readLine().contains("listening at")) {
                 // The first start of a new installation says more.
             }
             int colon = secure.indexOf(':');
@@ -146,7 +146,7 @@ class SecuredCommandsMatrix {
                 assertThat(new String(answer.array(), 0, answer.position(), StandardCharsets.US_ASCII))
                         .isEqualTo("will\n");
             }
-            assertThat(said.readLine()).endsWith(": closed");
+            assertThat(output.readLine()).endsWith(": closed");
             assertThatThrownBy(() -> owner.exists("/mine", false)).isInstanceOf(KeeperException.class);
         } finally {
             witness.destroyForcibly();

@@ -42,15 +42,15 @@ class SecuredMixedEnsembleMatrix {
     }
 
     static Stream<Arguments> mixtures() {
-        List<Flavor> mostlyOurs = List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE);
+        List<Flavor> mostlyMatriarch = List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE);
         List<Flavor> mostlyApaches = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
         UnaryOperator<EnsembleOptions> tls = options -> security.withTls(options);
         UnaryOperator<EnsembleOptions> sasl = options -> security.withSasl(options);
         UnaryOperator<EnsembleOptions> both = options -> security.withSasl(security.withTls(options));
         return Stream.of(
-                Arguments.of("TLS, two of ours", mostlyOurs, tls),
+                Arguments.of("TLS, two of ours", mostlyMatriarch, tls),
                 Arguments.of("TLS, two of Apache's", mostlyApaches, tls),
-                Arguments.of("SASL, two of ours", mostlyOurs, sasl),
+                Arguments.of("SASL, two of ours", mostlyMatriarch, sasl),
                 Arguments.of("TLS and SASL, two of Apache's", mostlyApaches, both));
     }
 

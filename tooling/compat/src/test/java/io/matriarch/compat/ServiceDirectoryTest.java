@@ -36,7 +36,7 @@ class ServiceDirectoryTest {
                         servers, Clients.SESSION_TIMEOUT_MILLIS, 15_000, new RetryForever(50));
                 ElectionSession session = ElectionSession.builder(servers).start()) {
             client.start();
-            ServiceInstance<String> theirs = ServiceInstance.<String>builder()
+            ServiceInstance<String> ofCurator = ServiceInstance.<String>builder()
                     .name("billing")
                     .id("theirs")
                     .address("10.0.0.7")
@@ -49,7 +49,7 @@ class ServiceDirectoryTest {
             try (ServiceDiscovery<String> discovery = ServiceDiscoveryBuilder.builder(String.class)
                     .client(client)
                     .basePath("/discovery")
-                    .thisInstance(theirs)
+                    .thisInstance(ofCurator)
                     .build()) {
                 discovery.start();
                 io.matriarch.candidate.ServiceInstance their =
@@ -59,7 +59,7 @@ class ServiceDirectoryTest {
                         new io.matriarch.candidate.ServiceInstance("billing", "ours", "10.0.0.8", 81, "blue");
                 KeptZnode registered = directory.register(ours);
                 awaitList(seen, List.of(ours, their));
-                assertThat(discovery.queryForInstance("billing", "theirs")).isEqualTo(theirs);
+                assertThat(discovery.queryForInstance("billing", "theirs")).isEqualTo(ofCurator);
                 ServiceInstance<String> found = discovery.queryForInstance("billing", "ours");
                 assertThat(found.getAddress()).isEqualTo("10.0.0.8");
                 assertThat(found.getPort()).isEqualTo(81);

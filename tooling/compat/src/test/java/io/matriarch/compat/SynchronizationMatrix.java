@@ -48,7 +48,7 @@ class SynchronizationMatrix {
 
     /** Each of Apache's releases does the same in {@link VersionMatrix}. */
     @Test
-    void learnerOfOursAheadOfANewLeader() throws Exception {
+    void matriarchLearnerAheadOfANewLeader() throws Exception {
         LearnerAhead.isCutBackByALeaderWithoutAQuorum(SERVERS, "ours", Servers.underTest(), UnaryOperator.identity());
     }
 

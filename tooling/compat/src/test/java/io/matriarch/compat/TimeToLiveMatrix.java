@@ -148,7 +148,7 @@ class TimeToLiveMatrix {
     // --- one ensemble --------------------------------------------------------------------------------------------
 
     @Test
-    void inAMixedEnsembleTheyGoEverywhereWhoeverLeads() throws Exception {
+    void inAMixedEnsembleTheyExpireEverywhereUnderEitherLeader() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 "mixed", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), TimeToLiveMatrix::granting);
         ensemble.startAll();

@@ -54,11 +54,11 @@ class UnreachableLeaderEnsembleMatrix {
     }
 
     static Stream<Arguments> mixtures() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         return Stream.of(
-                Arguments.of(List.of(Flavor.APACHE, ours, ours), Port.REFUSES),
-                Arguments.of(List.of(Flavor.APACHE, ours, ours), Port.ACCEPTS_IN_SILENCE),
-                Arguments.of(List.of(ours, ours, Flavor.APACHE), Port.REFUSES));
+                Arguments.of(List.of(Flavor.APACHE, matriarch, matriarch), Port.REFUSES),
+                Arguments.of(List.of(Flavor.APACHE, matriarch, matriarch), Port.ACCEPTS_IN_SILENCE),
+                Arguments.of(List.of(matriarch, matriarch, Flavor.APACHE), Port.REFUSES));
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class VersionMatrix {
     private static final String ALL = "3.5.10,3.6.4,3.7.2,3.8.4,3.8.6,3.9.5,3.9.7,3.10.0";
     private static final String COMPRESSION = "-Dzookeeper.snapshot.compression.method=";
-    private static final String OURS = "ours";
+    private static final String MATRIARCH = "ours";
     private static final List<String> BOTH_ROLES = List.of("leader", "follower");
     private static final List<Flavor> TURNS =
             List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE, Servers.underTest(), Flavor.APACHE);
@@ -76,26 +76,26 @@ class VersionMatrix {
 
     @ParameterizedTest(name = "two of ours, one {0}")
     @MethodSource("versions")
-    void oneOfTheirsAmongOurs(String version) throws Exception {
-        killEachInTurn(version, "2 ours + 1 Apache", List.of(OURS, OURS, version), Set.of());
+    void oneZooKeeperAmongMatriarch(String version) throws Exception {
+        killEachInTurn(version, "2 ours + 1 Apache", List.of(MATRIARCH, MATRIARCH, version), Set.of());
     }
 
     @ParameterizedTest(name = "one of ours, two {0}")
     @MethodSource("versions")
-    void oneOfOursAmongTheirs(String version) throws Exception {
-        killEachInTurn(version, "1 ours + 2 Apache", List.of(version, version, OURS), Set.of());
+    void oneMatriarchAmongZooKeeper(String version) throws Exception {
+        killEachInTurn(version, "1 ours + 2 Apache", List.of(version, version, MATRIARCH), Set.of());
     }
 
     @ParameterizedTest(name = "one {0} observes two of ours")
     @MethodSource("versions")
-    void theirsObservesOurs(String version) throws Exception {
-        killEachInTurn(version, "2 ours, Apache observes", List.of(OURS, OURS, version), Set.of(3));
+    void zooKeeperObservesMatriarch(String version) throws Exception {
+        killEachInTurn(version, "2 ours, Apache observes", List.of(MATRIARCH, MATRIARCH, version), Set.of(3));
     }
 
     @ParameterizedTest(name = "one of ours observes two {0}")
     @MethodSource("versions")
-    void oursObservesTheirs(String version) throws Exception {
-        killEachInTurn(version, "2 Apache, ours observes", List.of(version, version, OURS), Set.of(3));
+    void matriarchObservesZooKeeper(String version) throws Exception {
+        killEachInTurn(version, "2 Apache, ours observes", List.of(version, version, MATRIARCH), Set.of(3));
     }
 
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -198,7 +198,7 @@ class VersionMatrix {
     private static void killEachInTurn(String label, String setting, List<String> members, Set<Integer> observers)
             throws Exception {
         List<Flavor> flavors = members.stream()
-                .map(member -> member.equals(OURS) ? Servers.underTest() : Flavor.APACHE)
+                .map(member -> member.equals(MATRIARCH) ? Servers.underTest() : Flavor.APACHE)
                 .toList();
         EnsembleProcess ensemble = SERVERS.create(
                 label + "-" + setting.replaceAll("[^a-z0-9]+", "-"), flavors, options -> withLibraries(options, members)
@@ -221,7 +221,7 @@ class VersionMatrix {
     private static EnsembleOptions withLibraries(EnsembleOptions options, List<String> members) {
         EnsembleOptions with = options;
         for (int i = 0; i < members.size(); i++) {
-            with = members.get(i).equals(OURS) ? with : with.withApacheLibrary(i + 1, library(members.get(i)));
+            with = members.get(i).equals(MATRIARCH) ? with : with.withApacheLibrary(i + 1, library(members.get(i)));
         }
         return with;
     }

@@ -31,7 +31,7 @@ class LeadingTaskTest {
     private ApacheServer server;
     private ElectionSession one;
     private ElectionSession two;
-    private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
 
     @BeforeEach
     void start() throws Exception {
@@ -48,17 +48,17 @@ class LeadingTaskTest {
     }
 
     private String next() throws InterruptedException {
-        return said.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        return output.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Says that it leads, and that it ends once it was interrupted and a little later. */
     private CandidacyBuilder.Task until(String name) {
         return leadership -> {
-            said.add(name + " leads");
+            output.add(name + " leads");
             try {
                 new CountDownLatch(1).await();
             } finally {
-                said.add(name + " ends");
+                output.add(name + " ends");
             }
         };
     }
@@ -78,12 +78,12 @@ class LeadingTaskTest {
     @Test
     void taskThatReturnsOrFails_letsTheNextLead() throws Exception {
         Candidacy first = one.candidacy(RACE)
-                .whileLeading(leadership -> said.add("one leads"))
+                .whileLeading(leadership -> output.add("one leads"))
                 .start();
         assertThat(next()).isEqualTo("one leads");
         Candidacy second = two.candidacy(RACE)
                 .whileLeading(leadership -> {
-                    said.add("two leads");
+                    output.add("two leads");
                     throw new IllegalStateException("this is thrown on purpose");
                 })
                 .start();

@@ -34,15 +34,16 @@ class SessionsTest {
 
     @Test
     void n1TimeoutsAreClamped() {
-        for (int[] wishAndGrant : new int[][] {{1, 4000}, {0, 4000}, {-5, 4000}, {3_600_000, 40_000}, {5000, 5000}}) {
+        for (int[] requestedAndGrantedTimeout :
+                new int[][] {{1, 4000}, {0, 4000}, {-5, 4000}, {3_600_000, 40_000}, {5000, 5000}}) {
             TestClient client = server.client();
-            client.connect(wishAndGrant[0]);
+            client.connect(requestedAndGrantedTimeout[0]);
             server.settle();
             ConnectResponse response = client.connected();
-            assertThat(response.timeoutMillis()).isEqualTo(wishAndGrant[1]);
+            assertThat(response.timeoutMillis()).isEqualTo(requestedAndGrantedTimeout[1]);
             assertThat(response.sessionId() >>> 56).isEqualTo(1);
             assertThat(response.passwd()).isEqualTo(SessionPassword.of(response.sessionId()));
-            assertThat(server.tree.sessions().get(response.sessionId())).isEqualTo(wishAndGrant[1]);
+            assertThat(server.tree.sessions().get(response.sessionId())).isEqualTo(requestedAndGrantedTimeout[1]);
         }
     }
 

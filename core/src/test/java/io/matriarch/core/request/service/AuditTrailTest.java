@@ -30,11 +30,11 @@ class AuditTrailTest {
 
     /** The operation, path and outcome of each audit event so far. */
     private List<String> audited() {
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
         for (AuditedChange change : changes()) {
-            told.add(change.opcode() + " " + change.path() + (change.isDone() ? "" : " failed"));
+            reported.add(change.opcode() + " " + change.path() + (change.isDone() ? "" : " failed"));
         }
-        return told;
+        return reported;
     }
 
     private List<AuditedChange> changes() {

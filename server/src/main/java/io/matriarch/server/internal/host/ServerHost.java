@@ -71,7 +71,7 @@ public final class ServerHost implements CoreLoop.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ServerHost.class);
 
     /** The timeout of a connection attempt that only checks, for a warning, whether a port is open. */
-    private static final int KNOCK_MILLIS = 1_000;
+    private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
     private final ServerConfig config;
     private final Transport transport;
@@ -220,8 +220,8 @@ public final class ServerHost implements CoreLoop.Owner {
     }
 
     private WaitWatch waitWatch(QuorumPort quorum, ElectionTransport votes) {
-        Dialler knocking = new Dialler(transport, names, KNOCK_MILLIS);
-        WaitWatch.Ways ways = new WaitWatch.Ways(book, votes.contacts(), quorum.contacts(), knocking);
+        Dialler portProbe = new Dialler(transport, names, PROBE_TIMEOUT_MILLIS);
+        WaitWatch.Ways ways = new WaitWatch.Ways(book, votes.contacts(), quorum.contacts(), portProbe);
         WaitWatch watch = new WaitWatch(transport.loop(), coreLoop::status, coreLoop, ways);
         traces.addListener(watch::traced);
         warnings.register(watch::warnings);

@@ -68,7 +68,7 @@ final class KillsChart {
     }
 
     private static void draw(StringBuilder svg, Row row, int y) {
-        boolean isOurs = row.candidates().startsWith("Matriarch");
+        boolean isMatriarch = row.candidates().startsWith("Matriarch");
         double median = x(row.medianMillis());
         double worst = x(row.worstMillis());
         add(svg, "<text x='20' y='%d' fill='#222'>%s</text>", y + 14, row.candidates());
@@ -79,7 +79,7 @@ final class KillsChart {
                 LEFT,
                 y + 5,
                 Math.max(1, median - LEFT),
-                isOurs ? "#1b7f4b" : "#a7a7a7");
+                isMatriarch ? "#1b7f4b" : "#a7a7a7");
         add(svg, "<line x1='%.1f' y1='%d' x2='%.1f' y2='%d' stroke='#222'/>", median, y + 14, worst, y + 14);
         add(svg, "<text x='%.1f' y='%d' fill='#222'>%s</text>", worst + 6, y + 18, time(row.medianMillis()));
     }

@@ -81,8 +81,8 @@ final class FairnessRun implements AutoCloseable {
             case WATCH_DUMP -> {
                 watchChildren(heavy);
                 yield () -> {
-                    FourLetterWord.ask(server, "wchp", BOUND);
-                    FourLetterWord.ask(server, "dump", BOUND);
+                    FourLetterWord.send(server, "wchp", BOUND);
+                    FourLetterWord.send(server, "dump", BOUND);
                 };
             }
             case CLOSE_WATCHES -> {

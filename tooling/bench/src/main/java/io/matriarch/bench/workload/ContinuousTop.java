@@ -45,7 +45,7 @@ final class ContinuousTop {
 
     private static boolean query(InetSocketAddress server, AtomicBoolean isDone) throws IOException {
         while (!isDone.get()) {
-            String response = FourLetterWord.ask(server, "busy", TIMEOUT);
+            String response = FourLetterWord.send(server, "busy", TIMEOUT);
             if (!response.startsWith("{")) {
                 throw new IOException(server + " responded with '" + response.strip() + "'");
             }

@@ -58,7 +58,7 @@ final class LeadershipTransferRun {
 
     private static String requestTransfer(ServerProcess leader, ServerProcess next) {
         try {
-            return FourLetterWord.ask(leader.clientAddress(), "lead " + next.sid() + "\n", RESPONSE_TIMEOUT);
+            return FourLetterWord.send(leader.clientAddress(), "lead " + next.sid() + "\n", RESPONSE_TIMEOUT);
         } catch (IOException e) {
             throw new UncheckedIOException("no response to the leadership transfer to server " + next.sid(), e);
         }

@@ -47,11 +47,11 @@ class EtcdLoadTest {
         ProcessBuilder etcdctl = new ProcessBuilder(
                 "etcdctl", "--endpoints", "http://127.0.0.1:" + server.getPort(), "get", key, "-w", "fields");
         etcdctl.environment().put("ETCDCTL_API", "3");
-        String said = new String(etcdctl.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return said.lines()
+        String output = new String(etcdctl.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return output.lines()
                 .filter(line -> line.startsWith("\"Version\""))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(key + " is not there: " + said));
+                .orElseThrow(() -> new AssertionError(key + " is not there: " + output));
     }
 }

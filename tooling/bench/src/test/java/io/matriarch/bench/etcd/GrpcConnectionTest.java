@@ -48,7 +48,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void aResetInThePlaceOfAnAnswer_isToldWithItsCode() throws IOException {
+    void resetInsteadOfAResponse_isReportedWithItsCode() throws IOException {
         send(RST_STREAM, 0, 7);
 
         assertThatThrownBy(connection::receive).hasMessageContainingAll("reset", "error 7");

@@ -28,7 +28,7 @@ class LeaderlessPeriodTest {
     }
 
     @Test
-    void leaderThatResigned_ledUntilItWasTold() {
+    void leaderThatResigned_ledUntilItWasNotified() {
         witness.leads("a/1", 10, 100, 200);
         witness.ceased("a/1", 100, 205, LeadershipPeriod.RESIGNED);
         witness.leads("b/1", 11, 220, 230);

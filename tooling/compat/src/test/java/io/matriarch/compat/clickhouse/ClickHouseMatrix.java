@@ -68,7 +68,7 @@ class ClickHouseMatrix {
         ensemble.awaitServing(BOUND);
         for (ServerProcess server : ensemble.servers()) {
             tree(server); // the sync follows the leader's list of members with the setting
-            assertThat(FourLetterWord.ask(server.clientAddress(), "ftfl", BOUND))
+            assertThat(FourLetterWord.send(server.clientAddress(), "ftfl", BOUND))
                     .contains("multi_read\t1");
         }
         return ensemble;

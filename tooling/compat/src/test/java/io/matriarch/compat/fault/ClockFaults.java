@@ -222,7 +222,7 @@ class ClockFaults {
 
     /** How far ahead of ours its wall clock is. */
     private static double secondsAhead(ServerProcess server) throws IOException {
-        String line = FourLetterWord.ask(server.clientAddress(), "peer", Clients.SERVING_BOUND);
+        String line = FourLetterWord.send(server.clientAddress(), "peer", Clients.SERVING_BOUND);
         return StandingLine.number(line, "atMicros") / 1e6 - System.currentTimeMillis() / 1e3;
     }
 }

@@ -90,7 +90,7 @@ class ForceFaults {
                 writeMicros.get(writeMicros.size() / 2) / 1e3,
                 writeMicros.get(writeMicros.size() - 1) / 1e3);
         for (ServerProcess server : slow) {
-            String line = FourLetterWord.ask(server.clientAddress(), "peer", Clients.SERVING_BOUND);
+            String line = FourLetterWord.send(server.clientAddress(), "peer", Clients.SERVING_BOUND);
             assertThat(StandingLine.number(line, "forceMaxMicros"))
                     .as("a force at " + server)
                     .isGreaterThanOrEqualTo(millis * 1_000L);

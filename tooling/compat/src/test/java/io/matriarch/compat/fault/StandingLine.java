@@ -34,7 +34,7 @@ record StandingLine(long startedMicros, String state, int leader, long round, lo
 
     /** Asks it. */
     static StandingLine of(ServerProcess server) throws IOException {
-        String line = FourLetterWord.ask(server.clientAddress(), "peer", BOUND);
+        String line = FourLetterWord.send(server.clientAddress(), "peer", BOUND);
         return new StandingLine(
                 number(line, "startedMicros"),
                 field(line, "state"),

@@ -15,7 +15,7 @@ class HistoryMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     @Test
-    void oursWithOneOfApaches() throws Exception {
+    void matriarchWithOneZooKeeper() throws Exception {
         HistoryTest.judge(SERVERS, "mixed", List.of(Servers.underTest(), APACHE, Servers.underTest()));
     }
 }

@@ -31,7 +31,7 @@ class HistoryTest {
     static final Servers SERVERS = Servers.onDemand();
 
     @Test
-    void ofOurs() throws Exception {
+    void ofMatriarch() throws Exception {
         judge(SERVERS, "ours", List.of(Servers.underTest(), Servers.underTest(), Servers.underTest()));
     }
 

@@ -119,7 +119,7 @@ class ApacheClientLoginTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"users", "required", "nobody"})
-    void itIsToldTheSame(String name) throws Exception {
+    void receivesTheSameResponses(String name) throws Exception {
         UnaryOperator<EnsembleOptions> settings = options -> name.equals("nobody")
                 ? options
                 : Passwords.knownTo(options, FILES)

@@ -110,11 +110,11 @@ class KerberosLoginTest {
     void refusalsAreNamed() throws Exception {
         Subject ann = realm.login("ann");
         LoginScript wrong = LoginScript.empty().step("another service", c -> login(c, ann, "other"));
-        try (EnsembleProcess ours = start("refusals", Servers.underTest(), options -> options)) {
-            wrong.play(ours.server(1).clientAddress());
-            wrong.play(ours.server(1).clientAddress());
+        try (EnsembleProcess matriarch = start("refusals", Servers.underTest(), options -> options)) {
+            wrong.play(matriarch.server(1).clientAddress());
+            wrong.play(matriarch.server(1).clientAddress());
             await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
-                            Files.readString(ours.server(1).log()))
+                            Files.readString(matriarch.server(1).log()))
                     .containsOnlyOnce("a client at 127.0.0.1 did not prove who it is: ")
                     .contains("the ticket is for a principal that is not in this server's keytab"));
         }
@@ -140,14 +140,15 @@ class KerberosLoginTest {
         System.setProperty(CONFIG, lost.krb5Conf().toString());
         Subject ann = lost.login("ann");
         LoginScript first = LoginScript.empty().step("ann", c -> login(c, ann, "zookeeper"));
-        try (EnsembleProcess ours = start("lost", Servers.underTest(), options -> lost.knownTo(options, "jaas.conf"))) {
-            List<String> before = first.play(ours.server(1).clientAddress());
+        try (EnsembleProcess matriarch =
+                start("lost", Servers.underTest(), options -> lost.knownTo(options, "jaas.conf"))) {
+            List<String> before = first.play(matriarch.server(1).clientAddress());
             assertThat(before).first().asString().endsWith("complete");
             lost.close();
-            ours.server(1).kill();
-            ours.startAll();
-            ours.awaitServing(Clients.SERVING_BOUND);
-            assertThat(first.play(ours.server(1).clientAddress())).isEqualTo(before);
+            matriarch.server(1).kill();
+            matriarch.startAll();
+            matriarch.awaitServing(Clients.SERVING_BOUND);
+            assertThat(first.play(matriarch.server(1).clientAddress())).isEqualTo(before);
         } finally {
             System.setProperty(CONFIG, realm.krb5Conf().toString());
         }

@@ -43,11 +43,11 @@ final class LoginScript {
     }
 
     /** The steps that came to something else. */
-    static List<String> differences(List<String> apaches, List<String> ours) {
+    static List<String> differences(List<String> apaches, List<String> matriarch) {
         List<String> differences = new ArrayList<>();
-        for (int i = 0; i < Math.max(apaches.size(), ours.size()); i++) {
-            if (!apaches.get(i).equals(ours.get(i))) {
-                differences.add("Apache: " + apaches.get(i) + "\n  ours: " + ours.get(i));
+        for (int i = 0; i < Math.max(apaches.size(), matriarch.size()); i++) {
+            if (!apaches.get(i).equals(matriarch.get(i))) {
+                differences.add("Apache: " + apaches.get(i) + "\n  ours: " + matriarch.get(i));
             }
         }
         return differences;

@@ -79,8 +79,8 @@ class LoginTest {
     void mixedEnsemblesAnswerAlike() throws Exception {
         List<String> expected = play("alone", Setup.PASSWORDS, Flavor.APACHE);
         List<Flavor> apacheLeads = List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE);
-        List<Flavor> oursLeads = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
-        for (List<Flavor> flavors : List.of(apacheLeads, oursLeads)) {
+        List<Flavor> matriarchLeads = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
+        for (List<Flavor> flavors : List.of(apacheLeads, matriarchLeads)) {
             try (EnsembleProcess mixed = SERVERS.create(flavors.get(2) + "-leads", flavors, Setup.PASSWORDS::of)) {
                 mixed.startAll();
                 mixed.awaitServing(Clients.SERVING_BOUND);

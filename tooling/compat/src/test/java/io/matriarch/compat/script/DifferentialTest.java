@@ -114,12 +114,12 @@ class DifferentialTest {
     }
 
     /** Names only the steps that came to something else. */
-    private static void assertSame(List<String> ours, List<String> apaches) {
-        assertThat(ours).hasSameSizeAs(apaches);
+    private static void assertSame(List<String> matriarch, List<String> apaches) {
+        assertThat(matriarch).hasSameSizeAs(apaches);
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < apaches.size(); i++) {
-            if (!ours.get(i).equals(apaches.get(i))) {
-                differences.add("Apache: " + apaches.get(i) + "\n  ours: " + ours.get(i));
+            if (!matriarch.get(i).equals(apaches.get(i))) {
+                differences.add("Apache: " + apaches.get(i) + "\n  ours: " + matriarch.get(i));
             }
         }
         assertThat(differences).isEmpty();

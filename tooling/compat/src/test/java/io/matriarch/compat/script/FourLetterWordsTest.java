@@ -35,38 +35,38 @@ class FourLetterWordsTest {
     static final Servers SERVERS = Servers.onDemand();
 
     private EnsembleProcess apache;
-    private EnsembleProcess ours;
+    private EnsembleProcess matriarch;
 
     @BeforeAll
     void start() {
         apache = start("apache", Collections.nCopies(3, Flavor.APACHE));
-        ours = start("ours", Collections.nCopies(3, Servers.underTest()));
+        matriarch = start("ours", Collections.nCopies(3, Servers.underTest()));
     }
 
     @Test
     void shortAnswersAreTheSameToTheByte() throws IOException {
         for (String word :
                 List.of("ruok", "isro", "cons", "gtmk", "stmk\0\0\0\0\0\0\1\2", "hash", "wchs", "wchc", "wchp")) {
-            assertThat(FourLetterWord.ask(ours.leader().clientAddress(), word, BOUND))
+            assertThat(FourLetterWord.send(matriarch.leader().clientAddress(), word, BOUND))
                     .as(word)
-                    .isEqualTo(FourLetterWord.ask(apache.leader().clientAddress(), word, BOUND));
+                    .isEqualTo(FourLetterWord.send(apache.leader().clientAddress(), word, BOUND));
         }
     }
 
     @Test
     void srvrHasTheSameLines() throws IOException {
-        assertThat(shape(ours.leader(), "srvr")).isEqualTo(shape(apache.leader(), "srvr"));
-        assertThat(shape(ours.follower(), "srvr")).isEqualTo(shape(apache.follower(), "srvr"));
+        assertThat(shape(matriarch.leader(), "srvr")).isEqualTo(shape(apache.leader(), "srvr"));
+        assertThat(shape(matriarch.follower(), "srvr")).isEqualTo(shape(apache.follower(), "srvr"));
     }
 
     @Test
     void statHasTheSameLines() throws IOException {
-        assertThat(shape(ours.follower(), "stat")).isEqualTo(shape(apache.follower(), "stat"));
+        assertThat(shape(matriarch.follower(), "stat")).isEqualTo(shape(apache.follower(), "stat"));
     }
 
     @Test
     void confHasTheSameKeys() throws IOException {
-        assertThat(keys(ours.follower(), "conf", "=")).isEqualTo(keys(apache.follower(), "conf", "="));
+        assertThat(keys(matriarch.follower(), "conf", "=")).isEqualTo(keys(apache.follower(), "conf", "="));
     }
 
     @Test
@@ -87,7 +87,7 @@ class FourLetterWordsTest {
                 "zk_ephemerals_count",
                 "zk_approximate_data_size");
         List<String> ofLeader = List.of("zk_learners", "zk_synced_followers");
-        for (EnsembleProcess ensemble : List.of(apache, ours)) {
+        for (EnsembleProcess ensemble : List.of(apache, matriarch)) {
             assertThat(keys(ensemble.follower(), "mntr", "\t")).containsAll(common);
             assertThat(keys(ensemble.leader(), "mntr", "\t"))
                     .containsAll(common)
@@ -101,7 +101,8 @@ class FourLetterWordsTest {
             List<String> expected = shown(isLeader ? apache.leader() : apache.follower());
             assertThat(expected)
                     .contains(isLeader ? "Session Sets (N)/(N):" : "Global Sessions(N):", "\t/here", "/", "\tNxN");
-            assertThat(shown(isLeader ? ours.leader() : ours.follower())).isEqualTo(expected);
+            assertThat(shown(isLeader ? matriarch.leader() : matriarch.follower()))
+                    .isEqualTo(expected);
         }
     }
 
@@ -115,7 +116,7 @@ class FourLetterWordsTest {
             client.getChildren("/zookeeper", true);
             List<String> lines = new ArrayList<>();
             for (String word : List.of("dump", "wchs", "wchc", "wchp")) {
-                String answer = FourLetterWord.ask(server.clientAddress(), word, BOUND);
+                String answer = FourLetterWord.send(server.clientAddress(), word, BOUND);
                 lines.addAll(normal(answer.replaceAll("expire at .*:\n", "expire:\n"))
                         // Compat: in no order that anybody could rely on.
                         .sorted()
@@ -150,7 +151,7 @@ class FourLetterWordsTest {
         ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
         try {
             new RecordingWatcher().drain(client);
-            return FourLetterWord.ask(server.clientAddress(), "hash", BOUND);
+            return FourLetterWord.send(server.clientAddress(), "hash", BOUND);
         } finally {
             Clients.close(client);
         }
@@ -166,7 +167,7 @@ class FourLetterWordsTest {
 
     /** The answer's lines with every number, build and address replaced. */
     private static List<String> shape(ServerProcess server, String word) throws IOException {
-        return normal(FourLetterWord.ask(server.clientAddress(), word, BOUND)).toList();
+        return normal(FourLetterWord.send(server.clientAddress(), word, BOUND)).toList();
     }
 
     private static Stream<String> normal(String answer) {
@@ -176,7 +177,7 @@ class FourLetterWordsTest {
     }
 
     private static List<String> keys(ServerProcess server, String word, String separator) throws IOException {
-        return FourLetterWord.ask(server.clientAddress(), word, BOUND)
+        return FourLetterWord.send(server.clientAddress(), word, BOUND)
                 .lines()
                 .map(line -> line.split(separator, 2)[0])
                 .toList();

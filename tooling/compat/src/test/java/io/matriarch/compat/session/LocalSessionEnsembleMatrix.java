@@ -42,14 +42,15 @@ class LocalSessionEnsembleMatrix {
     }
 
     static Stream<Arguments> ensembles() {
-        Flavor ours = Servers.underTest();
+        Flavor matriarch = Servers.underTest();
         Flavor apache = Flavor.APACHE;
         return Stream.of(
-                Arguments.of("three of ours", List.of(ours, ours, ours), true),
-                Arguments.of("three of ours that never upgrade", List.of(ours, ours, ours), false),
-                Arguments.of("ours lead one of Apache's", List.of(apache, ours, ours), true),
-                Arguments.of("Apache leads two of ours", List.of(ours, ours, apache), true),
-                Arguments.of("Apache leads two of ours that never upgrade", List.of(ours, ours, apache), false));
+                Arguments.of("three of ours", List.of(matriarch, matriarch, matriarch), true),
+                Arguments.of("three of ours that never upgrade", List.of(matriarch, matriarch, matriarch), false),
+                Arguments.of("ours lead one of Apache's", List.of(apache, matriarch, matriarch), true),
+                Arguments.of("Apache leads two of ours", List.of(matriarch, matriarch, apache), true),
+                Arguments.of(
+                        "Apache leads two of ours that never upgrade", List.of(matriarch, matriarch, apache), false));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -32,22 +32,22 @@ class ReadOnlyEnsembleMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     @Test
-    void oursServesReadersAsApacheDoesAndLetsThemGoWhenTheQuorumReturns() throws Exception {
+    void matriarchServesReadersAsApacheDoesAndLetsThemGoWhenTheQuorumReturns() throws Exception {
         List<String> apaches = story("apache", List.of(Flavor.APACHE, Flavor.APACHE, Flavor.APACHE), 3);
         assertThat(apaches)
                 .contains("isro -> ro", "Mode: read-only", "create -> NOTREADONLY", "getData -> quorum")
                 .endsWith("states -> [ConnectedReadOnly, Disconnected, SyncConnected]", "create -> ok");
-        Flavor ours = Servers.underTest();
-        assertThat(story("ours", List.of(ours, ours, ours), 3)).isEqualTo(apaches);
-        assertThat(story("ours-beside-apaches", List.of(Flavor.APACHE, ours, Flavor.APACHE), 2))
+        Flavor matriarch = Servers.underTest();
+        assertThat(story("ours", List.of(matriarch, matriarch, matriarch), 3)).isEqualTo(apaches);
+        assertThat(story("ours-beside-apaches", List.of(Flavor.APACHE, matriarch, Flavor.APACHE), 2))
                 .isEqualTo(apaches);
     }
 
     @Test
     void anObserverServesReadersToo() throws Exception {
-        Flavor ours = Servers.underTest();
-        EnsembleProcess ensemble =
-                SERVERS.create("observer", List.of(ours, ours, ours), options -> options.withObservers(Set.of(3))
+        Flavor matriarch = Servers.underTest();
+        EnsembleProcess ensemble = SERVERS.create(
+                "observer", List.of(matriarch, matriarch, matriarch), options -> options.withObservers(Set.of(3))
                         .withJvmFlag("-Dreadonlymode.enabled=true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
@@ -149,6 +149,6 @@ class ReadOnlyEnsembleMatrix {
     }
 
     private static String ask(ServerProcess server, String word) throws IOException {
-        return FourLetterWord.ask(server.clientAddress(), word, Duration.ofSeconds(5));
+        return FourLetterWord.send(server.clientAddress(), word, Duration.ofSeconds(5));
     }
 }

@@ -145,11 +145,11 @@ final class SessionScript {
     }
 
     private static String counts(ServerProcess server) throws IOException {
-        String mntr = FourLetterWord.ask(server.clientAddress(), "mntr", Clients.SERVING_BOUND);
-        return "global " + figure(mntr, "zk_global_sessions") + ", local " + figure(mntr, "zk_local_sessions");
+        String mntr = FourLetterWord.send(server.clientAddress(), "mntr", Clients.SERVING_BOUND);
+        return "global " + metric(mntr, "zk_global_sessions") + ", local " + metric(mntr, "zk_local_sessions");
     }
 
-    private static String figure(String mntr, String key) {
+    private static String metric(String mntr, String key) {
         return mntr.lines()
                 .filter(line -> line.startsWith(key + "\t"))
                 .map(line -> line.substring(key.length() + 1))

@@ -15,7 +15,7 @@ public final class FourLetterWord {
      * @param bound the timeout for connecting and for each read
      * @throws IOException if the connection fails or times out
      */
-    public static String ask(InetSocketAddress server, String word, Duration bound) throws IOException {
+    public static String send(InetSocketAddress server, String word, Duration bound) throws IOException {
         int boundMillis = Math.toIntExact(bound.toMillis());
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(boundMillis);

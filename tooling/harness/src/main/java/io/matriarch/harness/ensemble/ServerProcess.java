@@ -207,7 +207,7 @@ public final class ServerProcess implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            return ServerStatus.parse(FourLetterWord.ask(clientAddress(), "srvr", ANSWER_BOUND));
+            return ServerStatus.parse(FourLetterWord.send(clientAddress(), "srvr", ANSWER_BOUND));
         } catch (IOException notListening) {
             return Optional.empty();
         }

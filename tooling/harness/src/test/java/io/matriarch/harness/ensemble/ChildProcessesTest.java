@@ -31,8 +31,8 @@ class ChildProcessesTest {
                         System.getProperty("java.class.path"),
                         Bench.class.getName())
                 .start();
-        try (BufferedReader told = bench.inputReader()) {
-            String[] words = told.readLine().split(" ", 2);
+        try (BufferedReader reported = bench.inputReader()) {
+            String[] words = reported.readLine().split(" ", 2);
             assertThat(Path.of(words[1])).isDirectory();
 
             bench.toHandle().destroy();

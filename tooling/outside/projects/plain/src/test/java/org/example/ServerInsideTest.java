@@ -19,7 +19,7 @@ class ServerInsideTest {
     private Path dir;
 
     @Test
-    void keepsWhatItWasTold() throws Exception {
+    void keepsItsData() throws Exception {
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir)
                 .clientAddress("127.0.0.1", 0)
