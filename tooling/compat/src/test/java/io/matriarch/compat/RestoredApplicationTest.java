@@ -72,7 +72,6 @@ class RestoredApplicationTest {
     private final List<Instant> jobRuns = new CopyOnWriteArrayList<>();
     private final AtomicLong nextItem = new AtomicLong();
     private final AtomicLong highestCount = new AtomicLong();
-    private final AtomicBoolean isProducing = new AtomicBoolean(true);
     private final AtomicBoolean isDraining = new AtomicBoolean();
     private final ReentrantLock counting = new ReentrantLock(true);
     private final AtomicInteger overlaps = new AtomicInteger();
@@ -85,7 +84,7 @@ class RestoredApplicationTest {
         void repeat(String name, Callable<Boolean> step) {
             AtomicLong count = successes.computeIfAbsent(name, any -> new AtomicLong());
             threads.execute(() -> {
-                while (!threads.isShutdown()) {
+                while (!threads.isShutdown() && successes.containsKey(name)) {
                     try {
                         count.addAndGet(step.call() ? 1 : 0);
                     } catch (Exception deleted) {
@@ -94,6 +93,10 @@ class RestoredApplicationTest {
                     LockSupport.parkNanos(20_000_000);
                 }
             });
+        }
+
+        void stopAllExcept(String... names) {
+            successes.keySet().retainAll(List.of(names));
         }
 
         void awaitProgress() {
@@ -165,7 +168,7 @@ class RestoredApplicationTest {
         await("job").atMost(BOUND).until(() -> jobRuns.size() > runs + 1);
         assertThat(overlaps).hasValue(0);
         assertThat(jobRuns).doesNotHaveDuplicates();
-        isProducing.set(false);
+        workers.stopAllExcept("queue consumer", "Curator consumer");
         isDraining.set(true);
         open(distributedQueue(curator, true)).put("after the restore");
         added.add("after the restore");
@@ -230,11 +233,9 @@ class RestoredApplicationTest {
     }
 
     private boolean offer(Offer queue) throws Exception {
-        if (isProducing.get()) {
-            String item = "item" + nextItem.incrementAndGet();
-            queue.add(item);
-            added.add(item);
-        }
+        String item = "item" + nextItem.incrementAndGet();
+        queue.add(item);
+        added.add(item);
         return true;
     }
 
