@@ -41,7 +41,7 @@ final class RollOver {
      *
      * @param rollOvers epochs that a leader left over the links it had
      * @param stepsDown epochs that it left by an election
-     * @param ours by the writers whose server is ours
+     * @param matriarch by the writers whose server is ours
      * @param apaches by the others
      */
     record Outcome(int acknowledged, int rollOvers, int stepsDown, Noticed matriarch, Noticed apaches) {}

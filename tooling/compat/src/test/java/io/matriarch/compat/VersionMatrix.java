@@ -194,7 +194,7 @@ class VersionMatrix {
                 .isNotEmpty();
     }
 
-    /** Members are {@link #OURS} or releases of Apache's. */
+    /** Members are {@link #MATRIARCH} or releases of Apache's. */
     private static void killEachInTurn(String label, String setting, List<String> members, Set<Integer> observers)
             throws Exception {
         List<Flavor> flavors = members.stream()
