@@ -2,6 +2,7 @@ package io.matriarch.harness.ensemble;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,17 @@ public enum Flavor {
 
         @Override
         Map<String, String> environment(List<String> jvmFlags) {
-            return Map.of("JVMFLAGS", String.join(" ", jvmFlags), "JAVA_HOME", System.getProperty("java.home"));
+            Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
+            for (String flag : jvmFlags) {
+                // The launcher splits JVMFLAGS at spaces, as ZooKeeper's scripts do. The JVM's own variable supports
+                // quotes.
+                boolean needsQuotes = flag.chars().anyMatch(Character::isWhitespace);
+                environment.merge(
+                        needsQuotes ? "JDK_JAVA_OPTIONS" : "JVMFLAGS",
+                        needsQuotes ? '"' + flag + '"' : flag,
+                        (before, next) -> before + " " + next);
+            }
+            return environment;
         }
     },
 
