@@ -47,6 +47,7 @@ public final class DeletionFinder {
         long lastMillis;
         Zxid last = Zxid.NONE;
         Loss loss = Loss.ROUTINE;
+        Loss lastLoss = Loss.ROUTINE;
 
         /** The deletes of short-lived named znodes, and those that followed another without a request in between. */
         long named;
@@ -85,6 +86,7 @@ public final class DeletionFinder {
         }
         series.lastMillis = header.timeMillis();
         series.last = header.zxid();
+        series.lastLoss = loss;
         if (isShown && !isEphemeral) {
             series.named += ZnodePaths.sequenceOf(change.path()) < 0 ? 1 : 0;
             series.blind += header.cxid() - series.lastCxid <= 1 ? 1 : 0;
@@ -125,14 +127,17 @@ public final class DeletionFinder {
         return data == null || data.length() == 0 ? Loss.NAMES : Loss.DATA;
     }
 
-    /** Whether a session creates a lasting znode in or next to what it has just deleted. */
+    /** Whether a session creates a lasting znode in or next to what it has just deleted, or moves an item of a queue. */
     private boolean refills(ZnodeChange create) {
         Series series = open.get(create.header().clientId());
-        return series != null
-                && series.path != null
-                && create.detail() != ZnodeChange.Detail.EPHEMERAL
-                && (ZnodeChange.isWithin(create.path(), series.path)
-                        || ZnodePath.parentOrRoot(create.path()).equals(ZnodePath.parentOrRoot(series.path)));
+        if (series == null || series.path == null || create.detail() == ZnodeChange.Detail.EPHEMERAL) {
+            return false;
+        }
+        boolean isMove = series.lastLoss == Loss.ROUTINE
+                && series.last.equals(create.header().zxid());
+        return isMove
+                || ZnodeChange.isWithin(create.path(), series.path)
+                || ZnodePath.parentOrRoot(create.path()).equals(ZnodePath.parentOrRoot(series.path));
     }
 
     private static boolean hasPaused(Series series, TxnHeader now) {

@@ -228,6 +228,27 @@ class UndoTest {
                 .containsOnlyOnce("matriarch restore");
     }
 
+    /** A work queue refills its head in this way. Undoing that would deliver the items twice. */
+    @Test
+    void itemsThatAnApplicationMovesDoNotCompeteWithTheDeletion() throws Exception {
+        put(app, "/app/backlog", "");
+        put(app, "/app/head", "");
+        List<Op> move = new ArrayList<>();
+        for (int i = 0; i < 25; i++) {
+            move.add(Op.delete(offer("/app/backlog", "job"), -1));
+            move.add(Op.create(
+                    "/app/head/item-",
+                    "job".getBytes(StandardCharsets.UTF_8),
+                    Ids.OPEN_ACL_UNSAFE,
+                    CreateMode.PERSISTENT_SEQUENTIAL));
+        }
+        app.multi(move);
+        app.delete("/app/backlog", -1);
+        ZKUtil.deleteRecursive(operator, "/app");
+
+        assertThat(history("--summary")).contains("Deletion of 27 znodes").containsOnlyOnce("matriarch restore");
+    }
+
     @Test
     void aRepeatedUndoDeliversNoItemTwice() throws Exception {
         app.delete(offer("/app", "done"), -1);

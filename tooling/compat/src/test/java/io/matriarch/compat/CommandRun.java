@@ -1,6 +1,7 @@
 package io.matriarch.compat;
 
 import io.matriarch.harness.ensemble.Installation;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,14 @@ record CommandRun(int exit, List<String> output) {
         } finally {
             process.destroyForcibly();
             Files.delete(output);
+        }
+    }
+
+    /** Returns the arguments that a shell passes for a command line that {@code matriarch} has printed. */
+    static List<String> argumentsOf(String line) throws IOException {
+        Process shell = new ProcessBuilder("sh", "-c", "matriarch() { printf '%s\\n' \"$@\"; }; " + line).start();
+        try (BufferedReader words = shell.inputReader(StandardCharsets.UTF_8)) {
+            return words.lines().toList();
         }
     }
 

@@ -183,13 +183,11 @@ class RestoredApplicationTest {
     private static List<String> printedCommand(Path zooCfg) throws Exception {
         CommandRun history =
                 CommandRun.of("history", "/app", "--from", zooCfg.toString(), "--since", "1h ago", "--summary");
-        // The queue's own bulk deletes further down are listed too, because they look like a second deleteall.
         List<String> commands = history.output().stream()
-                .filter(line -> line.startsWith("  matriarch restore ") && line.contains(" --path /app "))
+                .filter(line -> line.startsWith("  matriarch restore "))
                 .toList();
         assertThat(commands).as(history.text()).hasSize(1);
-        List<String> words = new ArrayList<>(
-                List.of(commands.get(0).substring("  matriarch ".length()).split(" ")));
+        List<String> words = new ArrayList<>(CommandRun.argumentsOf(commands.get(0)));
         words.addAll(List.of("--yes", "--save-dir", zooCfg.getParent().toString()));
         return words;
     }
