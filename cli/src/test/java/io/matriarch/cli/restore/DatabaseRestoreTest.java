@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -229,8 +228,8 @@ class DatabaseRestoreTest {
     @Test
     void online_killedAtARandomStep_changesAllOrNothing() throws Exception {
         List<String> responses = List.of("snapshot_size", "100 Continue", "\"last_zxid\"");
-        String fatal =
-                responses.get(Integer.getInteger("matriarch.restore.step", new Random().nextInt(responses.size())));
+        String fatal = responses.get(
+                Integer.getInteger("matriarch.restore.step", Restores.random().nextInt(responses.size())));
         CompletableFuture<Process> process = new CompletableFuture<>();
         try (MatriarchServer server = Restores.server(directory.resolve("new"));
                 Relay relay = Relay.toAdminPort(
@@ -389,7 +388,7 @@ class DatabaseRestoreTest {
         Path target = directory.resolve("new");
         Path staged = target.resolve("restore.tmp/version-2");
         List<Object> args = List.of("--from", source, "--at", point, "--data-dir", target, "--epoch", 8, "--yes");
-        int files = new Random().nextInt(4);
+        int files = Restores.random().nextInt(4);
         Process process = Restores.start(directory.resolve("output"), List.of("-XX:TieredStopAtLevel=1"), args);
         while (!process.waitFor(1, TimeUnit.MILLISECONDS)
                 && Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length <= files) {

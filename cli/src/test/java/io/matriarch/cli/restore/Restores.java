@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +63,12 @@ final class Restores {
                 .map(line -> List.of(line.strip().split(" ")))
                 .map(words -> words.subList(2, words.size()))
                 .toList();
+    }
+
+    /** Returns the source of a test's random choices. {@code -Dmatriarch.seed=N} makes other choices. */
+    static Random random() {
+        // The first values of Random are almost equal for small seeds.
+        return new Random(new SplittableRandom(Long.getLong("matriarch.seed", 1)).nextLong());
     }
 
     static Outcome shell(Object... args) {

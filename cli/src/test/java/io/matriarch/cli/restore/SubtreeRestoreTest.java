@@ -228,7 +228,7 @@ class SubtreeRestoreTest {
         Zxid point = lockedSubtree(saved);
         List<String> auth = auth(directory, "any:one");
         List<Integer> writes = new ArrayList<>(IntStream.range(0, 9).boxed().toList());
-        Collections.shuffle(writes);
+        Collections.shuffle(writes, Restores.random());
         for (int fatal : writes.subList(0, Integer.getInteger("matriarch.restore.kills", 1))) {
             CompletableFuture<Process> process = new CompletableFuture<>();
             try (Relay relay = Relay.toClientPort(
