@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.config.LeadershipSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +38,7 @@ class DatagramElectionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POLLS", "DATAGRAMS", "CHALLENGED_DATAGRAMS"})
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void theyElectAndElectAgainAndTakeTheLostOneBack(ElectionAlgorithm algorithm) throws Exception {
         List<MemberConfig> members = members();
         servers.add(start(1, members, algorithm));

@@ -1,15 +1,13 @@
 package io.matriarch.admin.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,12 +53,8 @@ public final class ClassicEnsemble implements AutoCloseable {
         }
     }
 
-    private static int[] freePorts() throws IOException {
-        try {
-            new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2")).close();
-        } catch (BindException e) {
-            return abort("this test needs the loopback address 127.0.0.2");
-        }
+    private static int[] freePorts() {
+        assumeTrue(Loopback.hasSeveralAddresses(), "needs several loopback addresses");
         return IntStream.generate(FreePorts::next).limit(5).toArray();
     }
 

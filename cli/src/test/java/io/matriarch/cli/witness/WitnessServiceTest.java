@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -126,6 +128,7 @@ class WitnessServiceTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void ownerThatLives_keepsItsSession() throws Exception {
         String stat = Files.readString(Path.of("/proc/self/stat"), StandardCharsets.ISO_8859_1);
         String start = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[19];

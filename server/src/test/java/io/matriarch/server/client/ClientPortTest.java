@@ -7,6 +7,7 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
@@ -26,9 +27,7 @@ import io.matriarch.wire.client.Response;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -43,9 +42,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client port over real sockets, with a recorder in the core's place (CLIENT-2 and CLIENT-17, SURFACE-3.1). */
@@ -386,13 +385,9 @@ class ClientPortTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void anAddressThatFillsTheMemoryForConnectionsDoesNotLockOutAnother() throws Exception {
         InetAddress other = InetAddress.getByName("127.0.0.2");
-        try (Socket probe = new Socket()) {
-            probe.bind(new InetSocketAddress(other, 0));
-        } catch (BindException e) {
-            Assumptions.abort("127.0.0.2 is not a local address");
-        }
         open(builder -> builder.memory(MemoryBudget.of(32 * 20_000, 0)).maxConnections(0, 0));
         List<Socket> sockets = new ArrayList<>();
         try {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.AddressBook;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Server 2 of 1, 2 and 3 on real sockets; the tests play the peers (ELECTION-1). */
@@ -95,6 +97,7 @@ class ElectionPortTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void twoServersOfOneIdAreNoticedByTheirCallsInTurn() throws Exception {
         List<Socket> calls = new ArrayList<>();
         int ownPort = members.get(1).electionPort();

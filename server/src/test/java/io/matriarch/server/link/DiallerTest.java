@@ -3,6 +3,7 @@ package io.matriarch.server.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Dialling a server at one or several addresses (ELECTION-1.7 and ELECTION-7.1: 822, 2171; ZAB-2.1). */
 @Timeout(30)
@@ -58,6 +60,7 @@ class DiallerTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void t5AddressThatDropsPacketsDoesNotDelayTheNextOne() throws Exception {
         try (ServerSocket full = fullBacklog();
                 ServerSocket good = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
@@ -85,6 +88,7 @@ class DiallerTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void nameIsLookedUpForEachDial() throws Exception {
         // The port must also be free on 127.0.0.1, which the kernel does not ensure for a port that it chooses.
         try (ServerSocket good = new ServerSocket(FreePorts.next(), 9, InetAddress.getByName("127.0.0.2"))) {
@@ -98,6 +102,7 @@ class DiallerTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void serverIsRefusingOnlyIfAllItsAddressesRefuse() throws Exception {
         int closed = FreePorts.next();
         assertThat(dial(new HostPort("127.0.0.1", closed), new HostPort("127.0.0.2", closed))

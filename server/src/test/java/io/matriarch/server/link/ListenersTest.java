@@ -1,8 +1,10 @@
 package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Where a port of ours listens (ELECTION-1.5 and ELECTION-7.1: 2171, 3320, 3084). */
 @Timeout(30)
@@ -68,7 +71,9 @@ class ListenersTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void everyAddressIsBoundIpv6Included() throws Exception {
+        assumeTrue(Loopback.has("::1"), "needs IPv6");
         Listeners listeners = listeners(false, 1);
         onLoop(() -> listeners.at(
                 List.of(new HostPort("127.0.0.1", port), new HostPort("127.0.0.2", port), new HostPort("::1", port))));
@@ -79,11 +84,13 @@ class ListenersTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void allAddressesOfTheMachineAreBoundWithTheSamePort() throws Exception {
         Listeners listeners = listeners(true, 1);
         onLoop(() -> listeners.at(List.of(new HostPort("not-needed.example", port), new HostPort("other", port))));
         onLoop(listeners::open);
         dialUntilAccepted("127.0.0.3");
+        assumeTrue(Loopback.has("::1"), "needs IPv6");
         dialUntilAccepted("::1");
         assertThat(gaveUp).isEmpty();
     }
@@ -101,6 +108,7 @@ class ListenersTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void addressInUseBesideOneThatListensIsTriedOn() throws Exception {
         Listeners listeners = listeners(false, 2);
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.2"))) {

@@ -2,6 +2,7 @@ package io.matriarch.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.link.Listener;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Transport;
@@ -17,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Whether a server knows before an election that nobody could connect to it. */
 class QuorumPortCheckerTest {
@@ -69,6 +71,7 @@ class QuorumPortCheckerTest {
     }
 
     @Test
+    @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void oneAddressOfSeveralIsEnough() throws Exception {
         try (ServerSocket other = taken()) {
             int port = other.getLocalPort();

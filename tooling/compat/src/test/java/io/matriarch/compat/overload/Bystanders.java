@@ -1,10 +1,10 @@
 package io.matriarch.compat.overload;
 
+import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,12 +38,7 @@ final class Bystanders {
     }
 
     private static InetAddress otherLoopbackAddress() {
-        try (Socket probe = new Socket()) {
-            probe.bind(new InetSocketAddress("127.0.0.2", 0));
-            return probe.getLocalAddress();
-        } catch (IOException notLocal) {
-            return InetAddress.getLoopbackAddress();
-        }
+        return new InetSocketAddress(Loopback.has("127.0.0.2") ? "127.0.0.2" : "127.0.0.1", 0).getAddress();
     }
 
     void start(PipelineClient admin, List<InetSocketAddress> servers) throws IOException {
