@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -48,7 +49,15 @@ class VersionMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<String> versions() {
-        return Stream.of(System.getProperty("matrix.versions", ALL).split(","));
+        return shard(List.of(System.getProperty("matrix.versions", ALL).split(",")));
+    }
+
+    /** With {@code -Dmatrix.shard=2/3}, returns every third case, starting with the second. */
+    private static Stream<String> shard(List<String> cases) {
+        String[] shard = System.getProperty("matrix.shard", "1/1").split("/");
+        return IntStream.range(0, cases.size())
+                .filter(i -> i % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
+                .mapToObj(cases::get);
     }
 
     static Stream<String> versionsWithDigests() {
@@ -57,7 +66,7 @@ class VersionMatrix {
 
     /** Several releases in one ensemble. */
     static Stream<String> mixes() {
-        Stream<String> all = Stream.of(
+        List<String> all = List.of(
                 "3.5.10 3.6.4 ours",
                 "3.7.2 ours 3.8.4",
                 "3.8.4 3.9.5 ours",
@@ -66,7 +75,7 @@ class VersionMatrix {
                 "3.5.10 ours 3.9.5",
                 "ours 3.5.10 ours 3.9.5 ours",
                 "3.6.4 ours 3.7.2 3.8.4 ours");
-        return Boolean.parseBoolean(System.getProperty("matrix.mixes", "true")) ? all : Stream.of();
+        return Boolean.parseBoolean(System.getProperty("matrix.mixes", "true")) ? shard(all) : Stream.of();
     }
 
     @AfterAll
