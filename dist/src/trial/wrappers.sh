@@ -27,6 +27,9 @@ if [ "${1:-}" != --inside ]; then
     cd "$(dirname -- "$0")/../../.." || exit 2
     tarball=$(realpath -e dist/target/matriarch-*.tar.gz) || { echo "build it first: mvn -pl dist -am package" >&2; exit 2; }
     shift
+    for name in "$@"; do
+        [ -e "$folder/${needs[$name]:-$name}" ] || { echo "cannot test $name: there is no $folder/${needs[$name]:-$name}" >&2; exit 2; }
+    done
     [ $# -gt 0 ] || set -- apache debian kazoo image kafka hbase solr
     result=2
     for name in "$@"; do
