@@ -36,6 +36,7 @@
     <module>testkit</module>
     <module>spring-boot</module>
     <module>tooling/lambdas</module>
+    <module>tooling/check</module>
     <module>logging</module>
     <module>admin-client</module>
     <module>backup</module>

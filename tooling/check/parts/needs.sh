@@ -1,0 +1,109 @@
+# shellcheck shell=bash
+# The prerequisites of the suites. Each function provides one, or records what is missing and how to get it.
+# Downloads go to CHECK_TOOLS. The system changes only if CHECK_INSTALL is true.
+
+gap() { echo "$*" | tee -a "$CHECK_GAPS"; }
+
+# Ends a suite's prerequisites. With "anyway", the suite runs without the missing ones, and is incomplete at best.
+ready() {
+    if [ -s "$CHECK_GAPS" ] && [ "${1:-}" != anyway ]; then exit 77; fi
+    if $CHECK_PREPARE; then exit 0; fi
+}
+
+# has PROGRAM|/PATH
+has() {
+    case $1 in
+        /*) [ -e "$1" ] ;;
+        *) command -v "$1" > /dev/null ;;
+    esac
+}
+
+need_namespaces() {
+    unshare --mount --net --pid --fork --mount-proc true || gap "requires root, with permission to create namespaces"
+    need ip=iproute2
+}
+
+need_history() {
+    [ "$(git rev-parse --is-shallow-repository)" = false ] || gap "requires the released commits: git fetch --unshallow"
+}
+
+is_apt_updated=false
+update_apt() {
+    if $CHECK_INSTALL && ! $is_apt_updated; then apt-get -q update || true; fi
+    is_apt_updated=true
+}
+
+# need PROGRAM[=PACKAGE]...: system packages, by their names in Debian and Ubuntu. A path can stand for the program.
+need() {
+    local item missing=()
+    for item in "$@"; do
+        if ! has "${item%=*}" && $CHECK_INSTALL; then
+            update_apt
+            DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends "${item#*=}" || true
+        fi
+        has "${item%=*}" || missing+=("${item#*=}")
+    done
+    if [ ${#missing[@]} = 0 ]; then return; fi
+    if $CHECK_INSTALL; then
+        gap "apt-get could not install ${missing[*]}; it requires root"
+    else
+        gap "requires apt-get install ${missing[*]}, or --install"
+    fi
+}
+
+# download NAME COMMAND...: runs the command in the empty directory CHECK_TOOLS/NAME, unless it has succeeded there before.
+download() {
+    local directory=${CHECK_TOOLS:?}/$1
+    shift
+    if [ "$(cat "$directory.done" 2> /dev/null)" = "$*" ] && [ -d "$directory" ]; then return; fi
+    rm -rf "$directory" "$directory.done"
+    mkdir -p "$directory"
+    if (cd "$directory" && "$@"); then echo "$*" > "$directory.done"; else gap "download failed: $*"; fi
+}
+
+debian_packages() {
+    update_apt
+    apt-get -q download "$@" || return
+    for package in *.deb; do dpkg-deb -x "$package" . && rm "$package" || return; done
+}
+
+# maven_libraries GROUP ARTIFACT VERSION: the artifact and its dependencies, in lib.
+maven_libraries() {
+    cat > pom.xml << END
+<project>
+  <modelVersion>4.0.0</modelVersion><groupId>io.matriarch</groupId><artifactId>download</artifactId><version>1</version>
+  <dependencies><dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency></dependencies>
+</project>
+END
+    mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory=lib
+}
+
+# need_unpacked PROGRAM PACKAGE...: unpacks the packages instead of installing them, which needs no root and starts no service.
+need_unpacked() {
+    if has "$1"; then return; fi
+    download "$1" debian_packages "${@:2}"
+    PATH=$PATH:$CHECK_TOOLS/$1/usr/bin
+}
+
+# Ubuntu has promtool in a separate package.
+need_prometheus() {
+    need_unpacked prometheus prometheus
+    need_unpacked promtool promtool
+}
+
+need_kubernetes() {
+    if has helm && has kubectl && has etcd && has kube-apiserver && has kube-controller-manager && has kube-scheduler; then return; fi
+    has micromamba || { gap "requires micromamba in PATH, to download Helm, etcd and Kubernetes from conda-forge"; return; }
+    download kubernetes micromamba create -q -y -p ./env --override-channels -c conda-forge \
+        kubernetes-helm=4 kubernetes-server=1.34 kubernetes-client=1.34 etcd
+    PATH=$CHECK_TOOLS/kubernetes/env/bin:$PATH
+}
+
+need_kazoo() { need /usr/lib/python3/dist-packages/{kazoo=python3-kazoo,puresasl=python3-pure-sasl}; }
+
+need_languages() { need python3 go=golang-go node=nodejs; }
+
+need_debootstrap() { need mmdebstrap /usr/share/keyrings/debian-archive-keyring.gpg=debian-archive-keyring; }
+
+# need_upstream PATH DESCRIPTION: a file of another project that no package registry has.
+need_upstream() { [ -e "$CHECK_TOOLS/upstream/$1" ] || gap "requires $2 in $CHECK_TOOLS/upstream/${1%%/*}"; }

@@ -1,0 +1,252 @@
+#!/bin/bash
+# suites.sh FUNCTION [ARGUMENT...]: the commands of parts.txt. bin/release-check runs this script in the root of its checkout.
+# Each suite names its prerequisites, calls "ready", builds what it needs, and runs its tests.
+#
+#   CHECK_OUTPUT    the directory of this attempt, for files that should be kept
+#   CHECK_GAPS      a file for lines about what is missing or inconclusive; with any such line, the part does not pass
+#   CHECK_TOOLS     the directory for downloads, which all commits share
+#   CHECK_INSTALL   true if system packages may be installed
+#   CHECK_PREPARE   true to stop after the prerequisites
+#
+# Exit code: 0 if nothing failed, and 77 if a prerequisite is missing.
+set -euo pipefail
+# shellcheck source=tooling/check/parts/needs.sh
+. tooling/check/parts/needs.sh
+
+# These would select another build or fewer tests.
+unset MATRIARCH MATRIARCH_BUILD CHART TARBALL BRIEF JVMFLAGS SERVER_JVMFLAGS MAVEN_ARGS
+PATH=$JAVA_HOME/bin:$PATH:/usr/sbin:/sbin
+work=$PWD/target/release-check
+
+logged() {
+    echo "+ $*"
+    "$@"
+}
+
+# Only the part "verify" checks formatting and warnings.
+maven() { logged mvn "$1" -pl "$2" -am -Dmatriarch.quick -Dsurefire.failIfNoSpecifiedTests=false "${@:3}"; }
+build() { maven package "$1" -DskipTests; }
+
+# Runs a command that exits with 3 if it cannot decide a case.
+conclusive() {
+    local status=0
+    logged "$@" || status=$?
+    [ $status = 3 ] || return $status
+    gap "some cases are inconclusive; repeat on an idle machine"
+}
+
+# --- JUnit ---------------------------------------------------------------------------------------------------------------
+verify() {
+    need_namespaces
+    need_languages
+    need_kazoo
+    need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
+    need_prometheus
+    need_unpacked etcd etcd-server
+    need_unpacked etcdctl etcd-client
+    has micromamba || gap "requires micromamba in PATH, to download the Python linters"
+    ! has criu || criu check || gap "requires a criu that supports this kernel: 'criu check' fails"
+    ready anyway
+    logged mvn clean verify --fail-at-end
+}
+
+# unit MODULE CLASSES [OPTION...]: tests of "mvn verify", with options for a longer run.
+unit() {
+    ready
+    maven package "$1" -Dtest="$2" -Dsurefire.timeout=0 "${@:3}"
+}
+
+# classes SUFFIX CLASSES|rest: prints the selection in Failsafe's syntax.
+classes() {
+    if [ "$2" != rest ]; then echo "$2"; return; fi
+    printf '*%s' "$1"
+    sed -n '/^#/!s/.* | //p' tooling/check/parts/parts.txt | tr ' ' ',' | tr ',' '\n' | sed -n "s/.*$1\$/,!&/p" | sort -u | tr -d '\n'
+}
+
+faults() {
+    if [ "$1" = rest ]; then
+        need_namespaces
+        need gcc
+    fi
+    ready anyway
+    maven verify tooling/compat -Pfaults -Dtest=none -Dit.test="$(classes Faults "$1")" "${@:2}"
+}
+
+matrix() {
+    if [ "$1" = rest ]; then need_kazoo; fi
+    ready anyway
+    maven verify tooling/compat -Pmatrix -Dtest=none -Dit.test="$(classes Matrix "$1")" "${@:2}"
+}
+
+# ZooKeeper 3.4 accepts UDP datagrams on all interfaces. Only the test JVM is isolated, so that Maven can still download.
+isolated_matrix() {
+    need_namespaces
+    ready
+    mkdir "$work/bin"
+    cat > "$work/bin/java" << 'END'
+#!/bin/sh
+exec unshare --net sh -c 'ip link set lo up && exec "$JAVA_HOME/bin/java" "$@"' java "$@"
+END
+    chmod +x "$work/bin/java"
+    matrix "$1" -Djvm="$work/bin/java"
+}
+
+clickhouse() {
+    need node=nodejs npm
+    download chdb npm install --no-audit --no-fund --prefix . chdb@3.4.0
+    ready
+    matrix "$1" -Dmatriarch.chdb="$CHECK_TOOLS/chdb"
+}
+
+upgrades() {
+    need_history
+    ready
+    matrix "$1"
+}
+
+bench_matrix() {
+    need_languages
+    ready anyway
+    maven verify cli,tooling/bench -Pmatrix -Dtest=none
+}
+
+# --- models and generators -------------------------------------------------------------------------------------------------
+matriarch() {
+    ready
+    logged bin/matriarch "$@"
+}
+
+spin_model() {
+    need gcc
+    need_unpacked spin spin
+    ready
+    logged core/src/spin/check.sh
+}
+
+# Some mutants are equivalent to the original, so the bound leaves room for the variation between samples.
+mutation() {
+    local killed least=270
+    ready
+    logged sim/src/mutation/run.sh "$work" --sample "$1" --mutants 300
+    cp "$work/results.tsv" "$CHECK_OUTPUT"
+    killed=$(grep -c -E '^(KILLED|TIMED_OUT)' "$work/results.tsv")
+    [ "$killed" -ge $least ] || { echo "The tests kill $killed mutants, but must kill $least. See results.tsv."; return 1; }
+}
+
+soak() {
+    ready
+    conclusive bin/matriarch soak "$@" --data-dir "$work"
+}
+
+soak_examples() {
+    need_languages
+    soak "$@" --examples python,go,node --processes 6
+}
+
+# overload SERVERS SEEDS: ZooKeeper runs only the seeds in which Matriarch limited a client. The final report judges all results.
+overload() {
+    local script=tooling/compat/src/trial/overload.sh seeds control=()
+    ready
+    build tooling/compat
+    overload_pass matriarch "$1" "$2"
+    seeds=$(sed -n 's/.* need a control (--seeds \([0-9,]*\))$/\1/p' "$work/matriarch.txt")
+    if [ -n "$seeds" ]; then
+        overload_pass zookeeper "$1" "$seeds"
+        control=(--control "$work/zookeeper/results.jsonl")
+    fi
+    conclusive $script report --dir "$work/matriarch" "${control[@]}"
+}
+
+# A crash has the same exit code as a failed seed, so only the summary shows that all seeds ran.
+overload_pass() {
+    logged tooling/compat/src/trial/overload.sh "$1" --servers "$2" --seeds "$3" --dir "$work/$1" | tee "$work/$1.txt" || true
+    cp "$work/$1/results.jsonl" "$CHECK_OUTPUT/$1.jsonl"
+    grep -q '^[0-9]* seeds; highest latency' "$work/$1.txt"
+}
+
+# --- tools and packages ----------------------------------------------------------------------------------------------------
+monitoring() {
+    need python3
+    need_prometheus
+    ready
+    logged bin/matriarch build
+    ln -s "$(command -v prometheus)" "$(command -v promtool)" "$work"
+    logged monitoring/try.sh "$work"
+}
+
+console() {
+    need node=nodejs chromium
+    ! has node || node --experimental-websocket -e WebSocket || gap "requires Node.js 20.10 or later"
+    ready
+    build cli,tooling/harness
+    logged node --experimental-websocket console/src/trial/ensembles.mjs "$CHECK_OUTPUT/screenshots"
+}
+
+debian() {
+    need_namespaces
+    need_debootstrap
+    need systemd-nspawn=systemd-container
+    ready
+    build dist/debian
+    logged dist/debian/try.sh
+}
+
+container() {
+    need_namespaces
+    need_debootstrap
+    need podman buildah runc openssl
+    ready
+    build dist
+    logged dist/container/try.sh
+}
+
+chart() {
+    need_namespaces
+    need_history
+    need bwrap=bubblewrap nc=netcat-openbsd openssl python3 /usr/bin/java=default-jre-headless
+    need_kubernetes
+    ready
+    build dist
+    logged dist/kubernetes/try.sh
+}
+
+packaged_wrappers() {
+    need_namespaces
+    need python3 pgrep=procps
+    download wrappers/debian debian_packages zookeeper zookeeperd python3-kazoo python3-six
+    download wrappers/hbase maven_libraries org.apache.hbase hbase-zookeeper 2.6.3
+    download wrappers/solr maven_libraries org.apache.solr solr-core 9.8.1
+    ready
+    build dist
+    logged dist/src/trial/wrappers.sh "$CHECK_TOOLS/wrappers" debian kazoo hbase solr
+}
+
+upstream_wrappers() {
+    need_namespaces
+    need pgrep=procps
+    need_upstream apache/bin/zkServer.sh "an unpacked binary release of ZooKeeper 3.9"
+    need_upstream kafka/libs "an unpacked binary release of Kafka 3"
+    need_upstream image/docker-entrypoint.sh "the docker-entrypoint.sh of the official ZooKeeper image"
+    ready
+    build dist
+    logged dist/src/trial/wrappers.sh "$CHECK_TOOLS/upstream" apache image kafka
+}
+
+compare_scripts() {
+    need_namespaces
+    need_upstream apache/lib "an unpacked binary release of ZooKeeper 3.9"
+    ready
+    build dist
+    logged dist/src/trial/compare.sh "$CHECK_TOOLS/upstream/apache"
+}
+
+libraries() {
+    ready
+    logged tooling/outside/try-clone.sh
+}
+
+rm -rf "$work"
+mkdir -p "$work"
+need mvn=maven
+has mvn || ready
+"$@"

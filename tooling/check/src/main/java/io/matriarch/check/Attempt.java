@@ -1,0 +1,60 @@
+package io.matriarch.check;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Properties;
+
+/**
+ * One run of a part. Each attempt has its own directory, so the results of several machines are merged by copying.
+ *
+ * @param checks the number of tests, seeds or steps that ran
+ * @param seed empty if the part takes no seed
+ */
+record Attempt(Path directory, Status status, long checks, Duration duration, String seed, String java, String note) {
+    static final String FILE = "result.properties";
+    static final String LOG = "output.log";
+
+    static Attempt read(Path directory, String commit) throws IOException {
+        Path file = directory.resolve(FILE);
+        try (Reader reader = Files.newBufferedReader(file)) {
+            Properties values = new Properties();
+            values.load(reader);
+            if (!commit.equals(values.getProperty("commit"))) {
+                throw new IllegalArgumentException("it is not for commit " + commit);
+            }
+            return new Attempt(
+                    directory,
+                    Status.valueOf(values.getProperty("status", "")),
+                    Long.parseLong(values.getProperty("checks", "")),
+                    Duration.ofSeconds(Long.parseLong(values.getProperty("seconds", ""))),
+                    values.getProperty("seed", ""),
+                    values.getProperty("java", ""),
+                    values.getProperty("note", ""));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "Invalid result " + file + ": " + e.getMessage() + ". Restore the file, or remove its directory.",
+                    e);
+        }
+    }
+
+    void write(String commit) throws IOException {
+        Properties values = new Properties();
+        values.setProperty("commit", commit);
+        values.setProperty("status", status.name());
+        values.setProperty("checks", Long.toString(checks));
+        values.setProperty("seconds", Long.toString(duration.toSeconds()));
+        values.setProperty("seed", seed);
+        values.setProperty("java", java);
+        values.setProperty("note", note);
+        Path temporary = directory.resolve(FILE + ".tmp");
+        try (Writer writer = Files.newBufferedWriter(temporary)) {
+            values.store(writer, null);
+        }
+        Files.move(temporary, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

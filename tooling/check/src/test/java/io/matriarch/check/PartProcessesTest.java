@@ -1,0 +1,75 @@
+package io.matriarch.check;
+
+import static io.matriarch.check.FakeRepository.part;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs(OS.LINUX)
+@Timeout(240)
+class PartProcessesTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void limitFailsThePartAndStopsItsProcesses_thenTheNextPartRuns() throws Exception {
+        var repository = new FakeRepository(directory, "a | 1s | 1s | ^ok | hang", part("b", "pass"));
+        FakeRepository.Run run = repository.run();
+        assertThat(run.row("a")).contains("failed", "limit");
+        assertThat(run.row("b")).contains("passed");
+        assertThat(repository.shared("pids")).noneMatch(PartProcessesTest::isRunning);
+    }
+
+    @Test
+    void onlyTheLeftoversOfAFinishedPartAreStopped() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "leak"));
+        Process bystander = new ProcessBuilder("sleep", "300").start();
+        try {
+            assertThat(repository.run().exitCode()).isZero();
+            assertThat(repository.shared("pids")).hasSize(1).noneMatch(PartProcessesTest::isRunning);
+            assertThat(bystander.isAlive()).isTrue();
+        } finally {
+            bystander.destroyForcibly();
+        }
+    }
+
+    /** Uses SIGTERM, which the JVM handles like Ctrl-C, because a build in the background ignores SIGINT. */
+    @Test
+    void signalStopsTheLauncherAndAllProcesses_andTheRunResumes() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "hang"), part("b", "pass"));
+        Process runner = repository.launcher().start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
+            assertThat(repository.shared("pids"))
+                    .as("%s", repository.shared("output"))
+                    .hasSize(4)
+                    .allMatch(PartProcessesTest::isRunning);
+            assertThat(repository.run().err()).contains("Another run");
+        } finally {
+            runner.destroy();
+        }
+        assertThat(runner.waitFor()).isEqualTo(143);
+        assertThat(repository.shared("pids")).noneMatch(PartProcessesTest::isRunning);
+        assertThat(directory.resolve("output")).content().contains("interrupted", "2 not run");
+        repository.fix();
+        assertThat(repository.run().exitCode()).isZero();
+    }
+
+    private static boolean isRunning(String pid) {
+        try {
+            return !Files.readString(Path.of("/proc", pid, "stat")).contains(") Z ");
+        } catch (IOException exited) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.matriarch.check;
+
+import static io.matriarch.check.FakeRepository.PROJECT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Lints the scripts that check and publish a release. */
+class ShellCheckTest {
+    @Test
+    void releaseScriptsHaveNoFindings() throws Exception {
+        FakeRepository.requirePrograms("shellcheck");
+        List<String> scripts = new ArrayList<>();
+        for (String directory :
+                List.of("bin", ".ci", "tooling/check/parts", "tooling/check/src/test/resources", "tooling/publish")) {
+            // The depth leaves out the contents of target directories, which other modules are writing.
+            try (Stream<Path> files = Files.walk(PROJECT.resolve(directory), 2)) {
+                files.filter(Files::isRegularFile)
+                        .map(file -> PROJECT.relativize(file).toString())
+                        .filter(name -> name.matches("bin/release[a-z-]*|\\.ci/run|.*\\.(sh|bash)"))
+                        .forEach(scripts::add);
+            }
+        }
+        assertThat(scripts).contains("bin/release-check", Part.SCRIPT);
+        ProcessBuilder builder = new ProcessBuilder("shellcheck", "--external-sources", "--norc", "--format=gcc");
+        builder.command().addAll(scripts);
+        Process process =
+                builder.directory(PROJECT.toFile()).redirectErrorStream(true).start();
+        String findings = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(findings).isZero();
+    }
+}
