@@ -1,4 +1,4 @@
-# Runs the CI build on each change, and the long suites of docs/testing.md every night.
+# Runs the CI build on each change, and bin/release-check every night.
 name: CI
 
 on:
@@ -18,65 +18,121 @@ concurrency:
 
 jobs:
   verify:
+    name: verify (Java ${{ matrix.java }})
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - name: Install the optional clients
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-kazoo libzookeeper-mt-dev prometheus
-      - run: .ci/run
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with:
-          name: verify-reports
-          path: "**/target/*-reports/"
-
-  nightly:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    name: ${{ matrix.suite }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - suite: simulation
-            command: bin/matriarch simulate --for 30m --jobs 2
-          - suite: matrix
-            command: mvn verify -Pmatrix -pl tooling/compat,tooling/bench -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
-          - suite: faults
-            command: mvn verify -Pfaults -pl tooling/compat -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
-          - suite: fuzzing
-            command: mvn verify -pl server -am -Dtest='Generated*Test' -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.minutes=2
-          - suite: soak
-            command: bin/matriarch soak --for 10m
-          - suite: recipes
-            command: bin/matriarch soak recipes && bin/matriarch soak recipes --flavor apache
+        java: ["17", "21", "25"]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - name: Install the optional clients and tools
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends python3-kazoo python3-pure-sasl libzookeeper-mt-dev prometheus shellcheck
+      - run: .ci/run
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: verify-reports-java-${{ matrix.java }}-${{ github.run_attempt }}
+          path: "**/target/*-reports/"
+
+  parts:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
-      - name: Install the optional clients and tools
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-kazoo libzookeeper-mt-dev nftables
-      # Tests that create network namespaces or mount small file systems are skipped without root.
-      - name: Run the suite
-        env:
-          SUITE_COMMAND: ${{ matrix.command }}
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" sh -c "$SUITE_COMMAND"
-      - name: Make the reports readable
-        if: failure()
-        run: sudo chown -R "$USER" .
-      - uses: actions/upload-artifact@v4
-        if: failure()
+      - id: list
+        shell: bash
+        run: |
+          names=$(bin/release-check --list | jq -Rnc '[inputs | split(" ")[0]]')
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+
+  nightly:
+    needs: parts
+    name: ${{ matrix.part }}
+    runs-on: ubuntu-24.04
+    # The runner stops a part after at most 60 minutes. The rest is for the setup and the upload.
+    timeout-minutes: 80
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    env:
+      PART: ${{ matrix.part }}
+    steps:
+      - uses: actions/checkout@v7
         with:
-          name: ${{ matrix.suite }}-reports
-          path: |
-            **/target/*-reports/
-            tooling/compat/target/version-matrix.txt
+          fetch-depth: 0 # for the released commits
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - name: Add the repository of criu, which Ubuntu 24.04 lacks
+        if: matrix.part == 'verify'
+        run: command -v criu || sudo add-apt-repository -y ppa:criu/ppa
+      - name: Download the scripts that no package registry has
+        if: matrix.part == 'wrappers-upstream' || matrix.part == 'wrappers-compare'
+        shell: bash
+        run: |
+          mkdir -p "$RUNNER_TEMP"/check/tools/upstream/{apache,kafka,image}
+          cd "$RUNNER_TEMP/check/tools/upstream"
+          unpack() { curl -fsSL "https://archive.apache.org/dist/$2" | tar -xz --strip-components=1 -C "$1"; }
+          unpack apache zookeeper/zookeeper-3.9.5/apache-zookeeper-3.9.5-bin.tar.gz
+          unpack kafka kafka/3.9.1/kafka_2.13-3.9.1.tgz
+          docker cp "$(docker create zookeeper:3.9):/docker-entrypoint.sh" image
+      # Tests that create namespaces or mount file systems require root.
+      - name: Run the part
+        run: |
+          sudo chown -R root: .
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/release-check --install --dir "$RUNNER_TEMP/check" "$PART"
+      # An archive, because artifacts do not allow every file name.
+      - name: Pack the results
+        if: always()
+        run: |
+          sudo chown -R "$USER": .
+          sudo tar -czf "$PART-$GITHUB_RUN_ATTEMPT.tgz" -C "$RUNNER_TEMP/check" results
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: part-${{ matrix.part }}-${{ github.run_attempt }}
+          path: "*.tgz"
+
+  report:
+    needs: [parts, nightly]
+    if: always() && needs.parts.result == 'success'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: part-*
+          merge-multiple: true
+          path: .release-check
+      - name: Merge the results into one table
+        shell: bash
+        run: |
+          mkdir -p .release-check
+          find .release-check -maxdepth 1 -name '*.tgz' -exec tar -xzf {} -C .release-check ';'
+          bin/release-check --report | tee -a "$GITHUB_STEP_SUMMARY"
