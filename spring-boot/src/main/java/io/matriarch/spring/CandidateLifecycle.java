@@ -84,7 +84,7 @@ final class CandidateLifecycle
                 || runnerUsesCandidacy()) {
             join();
         } else {
-            CompletableFuture.delayedExecutor(SLOW_RUNNER_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(SLOW_RUNNER_SECONDS, TimeUnit.SECONDS, Runnable::run)
                     .execute(this::warnIfNotReady);
         }
     }

@@ -320,7 +320,11 @@ public final class ElectCommand implements Callable<Integer> {
         ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, this::say));
         // The command is stopped by then, so an unreachable server need not delay the exit.
         opened.push(() -> {
-            boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME))
+            boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME), task -> {
+                        Thread closer = new Thread(task, "matriarch-job-close");
+                        closer.setDaemon(true);
+                        closer.start();
+                    })
                     .thenApply(nothing -> true)
                     .completeOnTimeout(false, CommandSupervisor.RECONNECTION_SECONDS, TimeUnit.SECONDS)
                     .join();

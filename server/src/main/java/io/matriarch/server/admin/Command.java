@@ -1,6 +1,7 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ record Command(
     /** Runs {@code copier} on the event loop. A long response is then built from the copy, and encoded, on another thread. */
     static CompletableFuture<Map<String, Object>> list(
             AskedServer server, Function<AskedServer.Now, Supplier<Map<String, Object>>> copier) {
-        return ask(server, copier).thenApplyAsync(Supplier::get);
+        return ask(server, copier).thenApplyAsync(Supplier::get, BlockingWork.LISTER);
     }
 
     /** Compat: the command name and the error are the last fields, and the error is null on success. */

@@ -7,9 +7,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Thread pools for slow work in HTTP handlers, which keep the HTTP thread free for probes. They are small and shared by the whole process,
- * because the JDK's default executor starts a thread per task on small machines, and unauthenticated callers can send any number of
- * requests.
+ * Thread pools for slow work in HTTP handlers and four-letter words, which keep the event loops free. They are small and shared by the
+ * whole process, because unauthenticated callers can send any number of requests. The JDK's default executor is unsuitable: it either
+ * starts a thread per task, or shares a few threads with the application that embeds the server.
  */
 public final class BlockingWork {
     /** For work that may block, such as disk access or a DNS lookup. */
@@ -23,6 +23,12 @@ public final class BlockingWork {
 
     /** For searches of the whole log, which take seconds and must not delay event streams. Runs one task at a time. */
     public static final Executor SEARCHER = threads("matriarch-http-searcher", 1);
+
+    /** For formatting lists of all connections or watches, which must not delay metrics. */
+    public static final Executor LISTER = threads("matriarch-lister", 2);
+
+    /** For the four-letter words that measure the data directories, and that wait for as long as the disk hangs. */
+    public static final Executor DIRECTORIES = threads("matriarch-directories", 2);
 
     private static final int IDLE_SECONDS = 10;
 

@@ -6,6 +6,7 @@ import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.HeapLayout;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.text.Sizes;
 import io.netty.channel.EventLoop;
@@ -54,7 +55,8 @@ public final class HeapMonitor {
             loop.scheduleWithFixedDelay(
                     () -> measure(heap, check, limits.ledger()), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         };
-        loop.schedule(() -> CompletableFuture.runAsync(load), PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        loop.schedule(
+                () -> CompletableFuture.runAsync(load, BlockingWork.WRITER), PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void measure(JvmHeap heap, LiveHeapCheck check, HeapLedger ledger) {

@@ -1,6 +1,7 @@
 package io.matriarch.server.metrics;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.Internal;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -76,7 +77,7 @@ public final class StepMonitor {
     /** Creates a monitor with the system's clocks. It logs nothing in its first seconds, when steps are slow because they load classes. */
     public static StepMonitor start(Metrics metrics, Consumer<TraceEvent> log) {
         StepMonitor monitor = new StepMonitor(metrics, log, System::nanoTime, () -> UNKNOWN);
-        CompletableFuture.delayedExecutor(CPU_CLOCK_DELAY_SECONDS, TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(CPU_CLOCK_DELAY_SECONDS, TimeUnit.SECONDS, BlockingWork.WRITER)
                 .execute(() -> {
                     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
                     if (threads.isCurrentThreadCpuTimeSupported()) {

@@ -2,6 +2,7 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.metrics.Readings;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.Bytes;
@@ -110,7 +111,8 @@ final class FourLetterWordHandler {
             isListing = true;
             listing.send(caller, loop, this::listed);
         } else if (FourLetterWords.readsDirectories(word)) {
-            CompletableFuture.supplyAsync(() -> words.answer(word, status, inspection, caller))
+            CompletableFuture.supplyAsync(
+                            () -> words.answer(word, status, inspection, caller), BlockingWork.DIRECTORIES)
                     .thenAcceptAsync(caller::respond, loop);
         } else {
             caller.respond(words.answer(word, status, inspection, caller));

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.server.http.BlockingWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ record LongResponse(BooleanSupplier copySome, Supplier<String> format) {
     @SuppressWarnings("FutureReturnValueIgnored") // a caller that gets no response retries
     void send(WordCaller caller, ScheduledExecutorService loop, Runnable done) {
         if (copySome.getAsBoolean()) {
-            CompletableFuture.supplyAsync(format)
+            CompletableFuture.supplyAsync(format, BlockingWork.LISTER)
                     .thenAcceptAsync(caller::respond, loop)
                     .whenCompleteAsync((sent, failure) -> done.run(), loop);
         } else {
