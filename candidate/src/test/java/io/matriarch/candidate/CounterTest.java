@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -38,7 +39,7 @@ class CounterTest extends TwoSessions {
 
     @Test
     void additionsOfTwoProcesses_allCount_andCuratorReadsTheSum() throws Exception {
-        CompletableFuture<Void> mine = CompletableFuture.runAsync(() -> add(one.counter("/counts/a")));
+        CompletableFuture<Void> mine = Background.run(() -> add(one.counter("/counts/a")));
         add(two.counter("/counts/a"));
         mine.join();
         assertThat(one.counter("/counts/a").add(-3)).isEqualTo(2 * ADDITIONS - 3);
@@ -69,7 +70,7 @@ class CounterTest extends TwoSessions {
         try (ElectionSession session = ElectionSession.builder(server.address())
                 .onWarning(warnings::add)
                 .start()) {
-            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> add(session.counter("/counts/healthy")));
+            CompletableFuture<Void> other = Background.run(() -> add(session.counter("/counts/healthy")));
             add(session.counter("/counts/healthy"));
             other.join();
 

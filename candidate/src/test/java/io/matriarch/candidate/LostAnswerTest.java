@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +78,7 @@ class LostAnswerTest {
     void barrierDoesNotOpenOnTheWayOut() throws Exception {
         Barrier staying = near.barrier("/barrier", 2);
         Barrier going = far.barrier("/barrier", 2);
-        CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> enter(staying));
+        CompletableFuture<Boolean> other = Background.supply(() -> enter(staying));
         assertThat(going.enter(TIMEOUT)).isTrue();
         assertThat(other).succeedsWithin(TIMEOUT).isEqualTo(true);
         proxy.dropRequest(ZooDefs.OpCode.getChildren);
@@ -101,9 +102,8 @@ class LostAnswerTest {
     void partiesThatComeAgainAtOnce_doNotWaitForOneAnother() {
         Barrier one = near.barrier("/rounds", 2);
         Barrier two = far.barrier("/rounds", 2);
-        List<CompletableFuture<Boolean>> all = List.of(
-                CompletableFuture.supplyAsync(() -> manyRounds(one)),
-                CompletableFuture.supplyAsync(() -> manyRounds(two)));
+        List<CompletableFuture<Boolean>> all =
+                List.of(Background.supply(() -> manyRounds(one)), Background.supply(() -> manyRounds(two)));
         for (CompletableFuture<Boolean> each : all) {
             assertThat(each).succeedsWithin(TIMEOUT).isEqualTo(true);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.matriarch.harness.ensemble.Background;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -154,7 +155,7 @@ class RefusalTest {
                     .start();
             Candidacy candidacy = waiting.candidacy("/race").start();
             try (Socket unanswered = silent.accept()) {
-                assertThat(CompletableFuture.runAsync(waiting::close)).succeedsWithin(TIMEOUT);
+                assertThat(Background.run(waiting::close)).succeedsWithin(TIMEOUT);
                 assertThat(candidacy.whenClosed()).succeedsWithin(TIMEOUT);
                 assertThat(unanswered.isClosed()).isFalse();
             }
@@ -183,7 +184,7 @@ class RefusalTest {
     }
 
     private static CompletableFuture<Throwable> thrownBy(org.assertj.core.api.ThrowableAssert.ThrowingCallable use) {
-        return CompletableFuture.supplyAsync(() -> catchThrowable(use));
+        return Background.supply(() -> catchThrowable(use));
     }
 
     private void awaitChildren(String path, int count) throws Exception {

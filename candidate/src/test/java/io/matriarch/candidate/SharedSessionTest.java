@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.internal.znode.Contenders;
+import io.matriarch.harness.ensemble.Background;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -158,7 +159,7 @@ class SharedSessionTest {
         Barrier theirs = two.barrier("/barriers/x", 2);
         assertThat(mine.enter(Duration.ofMillis(200))).isFalse();
         for (int round = 0; round < 3; round++) {
-            CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> inAndOut(theirs));
+            CompletableFuture<Boolean> other = Background.supply(() -> inAndOut(theirs));
             assertThat(mine.enter(TIMEOUT)).isTrue();
             assertThat(mine.leave(TIMEOUT)).isTrue();
             assertThat(other).succeedsWithin(TIMEOUT).isEqualTo(true);
@@ -300,7 +301,7 @@ class SharedSessionTest {
         Leadership leadership = a.awaitLeadership(TIMEOUT).orElseThrow();
         listeners.shutdown();
         assertThat(listeners.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(CompletableFuture.runAsync(one::close)).succeedsWithin(TIMEOUT);
+        assertThat(Background.run(one::close)).succeedsWithin(TIMEOUT);
         assertThat(leadership.isCurrent()).isFalse();
         assertThat(a.whenClosed()).succeedsWithin(TIMEOUT);
     }

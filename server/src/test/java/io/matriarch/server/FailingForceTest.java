@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -71,7 +72,7 @@ class FailingForceTest {
     private void givesWay(long old, Runnable meanwhile) throws Exception {
         try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
             disk(old).hold();
-            CompletableFuture<Bytes> hanging = CompletableFuture.supplyAsync(() -> create(client, "/hanging"));
+            CompletableFuture<Bytes> hanging = Background.supply(() -> create(client, "/hanging"));
             disk(old).awaitForce();
             long beganNanos = System.nanoTime();
             meanwhile.run();
@@ -104,7 +105,7 @@ class FailingForceTest {
         long old = nextLeader();
         try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
             disk(old).failNext();
-            CompletableFuture<Bytes> failing = CompletableFuture.supplyAsync(() -> create(client, "/failing"));
+            CompletableFuture<Bytes> failing = Background.supply(() -> create(client, "/failing"));
             HaltReason reason = server(old).awaitHalt();
 
             assertThat(reason.isClean()).isFalse();

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
@@ -70,7 +71,7 @@ class HostileNeighboursTest {
         List<CompletableFuture<Void>> noise = new ArrayList<>();
         for (int seed = 1; seed <= 2; seed++) {
             Random random = new Random(seed);
-            noise.add(CompletableFuture.runAsync(() -> makeNoise(random, sent)));
+            noise.add(Background.run(() -> makeNoise(random, sent)));
         }
         int elections = 0;
         while (elections < 3 || noise.stream().anyMatch(each -> !each.isDone())) {

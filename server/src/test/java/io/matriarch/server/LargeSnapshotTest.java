@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -90,8 +91,8 @@ class LargeSnapshotTest {
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         fill(leader);
         long usedBefore = usedBytes();
-        CompletableFuture<Void> watching = CompletableFuture.runAsync(() -> watch(leader));
-        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(leader.clientPort()));
+        CompletableFuture<Void> watching = Background.run(() -> watch(leader));
+        CompletableFuture<Void> writing = Background.run(() -> write(leader.clientPort()));
         awaitWrites(LEAST_WRITES);
         long usualPauseNanos = longestPauseNanos.getAndSet(0);
         leader.mostWaitingForPeer();
@@ -166,7 +167,7 @@ class LargeSnapshotTest {
     /** Done, with the number of writes meanwhile, when the server serves. */
     private CompletableFuture<Integer> transfer(MatriarchServer to) {
         int before = written.get();
-        return CompletableFuture.supplyAsync(() -> {
+        return Background.supply(() -> {
             try {
                 assertThat(to.awaitServing(TIMEOUT)).isTrue();
             } catch (InterruptedException e) {

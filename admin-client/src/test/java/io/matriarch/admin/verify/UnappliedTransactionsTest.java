@@ -3,6 +3,7 @@ package io.matriarch.admin.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.wire.Zxid;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +19,7 @@ class UnappliedTransactionsTest {
     @Test
     void fullQueue_blocksTheProducer() throws Exception {
         assertThat(backlog.put(entry(1, 100))).isTrue();
-        CompletableFuture<Boolean> second = CompletableFuture.supplyAsync(() -> put(2));
+        CompletableFuture<Boolean> second = Background.supply(() -> put(2));
         assertThatThrownBy(() -> second.get(50, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         assertThat(backlog.take(System.nanoTime()).zxid()).isEqualTo(new Zxid(1));
         assertThat(second.get()).isTrue();
@@ -28,7 +29,7 @@ class UnappliedTransactionsTest {
     @Test
     void closedConsumer_unblocksTheProducer() throws InterruptedException, ExecutionException {
         backlog.put(entry(1, 100));
-        CompletableFuture<Boolean> second = CompletableFuture.supplyAsync(() -> put(2));
+        CompletableFuture<Boolean> second = Background.supply(() -> put(2));
         backlog.leave();
         assertThat(second.get()).isFalse();
     }

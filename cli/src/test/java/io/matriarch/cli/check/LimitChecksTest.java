@@ -12,6 +12,7 @@ import io.matriarch.backup.archive.LimitedVolume;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.Restriction;
@@ -340,7 +341,7 @@ class LimitChecksTest {
         settings = MEMBER;
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(30_000);
-            CompletableFuture<ClientLoad> query = CompletableFuture.supplyAsync(() -> ClientLoad.query(
+            CompletableFuture<ClientLoad> query = Background.supply(() -> ClientLoad.query(
                     new Network(null, 30_000), List.of(new Address("127.0.0.1", server.getLocalPort()))));
             for (String response : List.of("Connections: 1\n", line)) {
                 try (Socket caller = server.accept()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.client.RawConnection;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.wire.client.Request;
@@ -61,8 +62,8 @@ class TopCommandTest {
                 exists(watcher, "/watched/" + i, true);
             }
             String servers = ensemble.connectString();
-            CompletableFuture<Integer> top = CompletableFuture.supplyAsync(
-                    () -> run("--servers", servers, "--duration", "1s", "--timeout", "60", "--json"));
+            CompletableFuture<Integer> top =
+                    Background.supply(() -> run("--servers", servers, "--duration", "1s", "--timeout", "60", "--json"));
             while (!top.isDone()) {
                 exists(reader, "/hot", false);
             }
@@ -97,7 +98,7 @@ class TopCommandTest {
     @Test
     void countsConnectionsThatCloseDuringTheMeasurement() throws Exception {
         try (TestEnsemble ensemble = start(1)) {
-            CompletableFuture<Integer> top = CompletableFuture.supplyAsync(
+            CompletableFuture<Integer> top = Background.supply(
                     () -> run("--servers", ensemble.connectString(), "--duration", "1s", "--timeout", "60", "--json"));
             while (!top.isDone()) {
                 try (RawConnection connection = connect(ensemble.server(1))) {

@@ -7,6 +7,7 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.LinkTable;
@@ -83,7 +84,7 @@ class ClientPortTest {
 
         @Override
         public CompletableFuture<Readings> readings() {
-            return CompletableFuture.supplyAsync(() -> new Readings(Map.of(), metrics.families(), List.of(), false));
+            return Background.supply(() -> new Readings(Map.of(), metrics.families(), List.of(), false));
         }
     }
 
@@ -102,7 +103,7 @@ class ClientPortTest {
 
             @Override
             public CompletableFuture<String> journal() {
-                return CompletableFuture.supplyAsync(() -> "journal\n");
+                return Background.supply(() -> "journal\n");
             }
 
             @Override

@@ -2,6 +2,7 @@ package io.matriarch.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.Background;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
@@ -47,7 +48,7 @@ class HttpMemoryTest {
                 });
             case "/large" -> CompletableFuture.completedFuture(HttpAnswer.text(200, "x".repeat(LARGE_BYTES)));
             case "/stream" -> CompletableFuture.completedFuture(HttpAnswer.ofStream("text/plain", streams::add));
-            default -> CompletableFuture.supplyAsync(() -> HttpAnswer.text(200, ""));
+            default -> Background.supply(() -> HttpAnswer.text(200, ""));
         };
     }
 

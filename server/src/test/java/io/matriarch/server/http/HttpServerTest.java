@@ -3,6 +3,7 @@ package io.matriarch.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.ensemble.Background;
 import io.matriarch.server.link.Gate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -91,7 +92,7 @@ class HttpServerTest {
 
     @Test
     void requestsOfOneConnectionAreAnsweredInTheirOrder() throws Exception {
-        CompletableFuture<String> all = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<String> all = Background.supply(() -> {
             try {
                 return raw("GET /late HTTP/1.1\r\nHost: x\r\n\r\n" + "GET /next HTTP/1.1\r\nHost: x\r\n\r\n"
                         + "HEAD /head HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");

@@ -13,8 +13,7 @@ class CommonPoolTest {
     @Test
     void librariesAndCommands_nameTheExecutorOfEachTask() {
         assertThat(MainClasses.ALL.stream()
-                        .filter(type ->
-                                type.getName().matches("io\\.matriarch\\.(server|candidate|testkit|spring|cli)\\..*"))
+                        .filter(type -> type.getName().matches("io\\.matriarch\\.(server|candidate|testkit|cli)\\..*"))
                         .flatMap(type -> type.getMethodCallsFromSelf().stream())
                         .filter(call -> usesCommonPool(call.getTarget()))
                         .map(JavaMethodCall::getSourceCodeLocation))

@@ -10,6 +10,7 @@ import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.WorkQueue;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.Receipts;
+import io.matriarch.harness.ensemble.Background;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ class WorkQueueTest extends TwoSessions {
             added.add("order-" + i);
             queue.add("order-" + i, bytes("x" + i));
         }
-        CompletableFuture<List<String>> mine = CompletableFuture.supplyAsync(() -> consume(queue));
+        CompletableFuture<List<String>> mine = Background.supply(() -> consume(queue));
         List<String> others = consume(two.queue("/orders"));
         List<String> all = new ArrayList<>(mine.join());
         assertThat(all).isSubsetOf(added).isSortedAccordingTo((a, b) -> added.indexOf(a) - added.indexOf(b));
@@ -78,7 +79,7 @@ class WorkQueueTest extends TwoSessions {
         first.close();
         WorkQueue.Item second = one.queue("/orders").take(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
-        CompletableFuture<WorkQueue.Item> waiting = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<WorkQueue.Item> waiting = Background.supply(() -> {
             try {
                 return queue.take(TIMEOUT).orElseThrow();
             } catch (InterruptedException e) {
