@@ -51,7 +51,7 @@ public final class AdminKeys {
                     + " them](security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
     static final Key<Boolean> ADMIN_SNAPSHOT = SECTION.boolOrDefault("admin.snapshot.enabled", true)
             .protectiveIf(false)
-            .doc("This enables the [snapshot](operations.md#backup-and-restore) command.");
+            .doc("This enables the [snapshot](backup.md#copies-and-snapshots-of-one-server) command.");
     public static final Key<Boolean> ADMIN_RESTORE = SECTION.boolOrDefault("admin.restore.enabled", true)
             .protectiveIf(false)
             .doc("This enables the restore command.");
