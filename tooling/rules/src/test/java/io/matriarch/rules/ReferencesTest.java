@@ -27,6 +27,7 @@ class ReferencesTest {
             Pattern.compile("(?m)(?:^#+ |\\*\\*)(" + RULE.pattern() + ")(?= |\\*\\*)");
 
     private static final Pattern QUALIFIED_NAME = Pattern.compile("`([a-z]+(?:\\.\\w+)+)`");
+    private static final Pattern CONSTANT = Pattern.compile("`([A-Z_]+)`");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("docs/[\\w/.-]+\\.(?:md|svg)");
 
     @Test
@@ -90,6 +91,17 @@ class ReferencesTest {
                 .toList();
         assertThat(names).isNotEmpty().allMatch(name -> classes.stream()
                 .anyMatch(type -> type.contains("." + name + ".")));
+    }
+
+    @Test
+    void everyInvariantOnTheGuaranteesPage_exists() {
+        String declarations =
+                text(Repository.root().resolve("sim/src/main/java/io/matriarch/sim/check/Invariant.java"));
+        List<String> names = CONSTANT.matcher(text(Repository.root().resolve("docs/guarantees.md")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(names).isNotEmpty().allMatch(name -> declarations.contains(" " + name + "("));
     }
 
     private static boolean exists(Path page, String file, String heading) {
