@@ -106,7 +106,7 @@
                   <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar" excludes="netty-tcnative-boringssl-static-*"/>
                 </jar>
                 <!-- Replace the jar by renaming, because servers may be running from the previous one. -->
-                <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" failonerror="true">
+                <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">
                   <arg file="${project.build.directory}/launcher/merged.jar"/>
                   <arg file="${project.build.directory}/launcher/new.jar"/>
                 </java>

@@ -45,7 +45,7 @@
                   <filterset><filter token="version" value="${project.version}"/></filterset>
                 </copy>
                 <copy file="files/matriarch.1" todir="${project.build.directory}" overwrite="true"/>
-                <java classname="io.matriarch.debian.PackedManual" classpath="${project.build.outputDirectory}" failonerror="true">
+                <java classname="io.matriarch.debian.PackedManual" classpath="${project.build.outputDirectory}" fork="true" failonerror="true">
                   <arg file="${project.build.directory}/changelog"/>
                   <arg file="${project.build.directory}/matriarch.1"/>
                 </java>
