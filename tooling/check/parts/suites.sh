@@ -85,10 +85,12 @@ isolated_matrix() {
     mkdir "$work/bin"
     cat > "$work/bin/java" << 'END'
 #!/bin/sh
+# Failsafe has derived JAVA_HOME from the path of this script.
+export JAVA_HOME="$REAL_JAVA_HOME"
 exec unshare --net sh -c 'ip link set lo up && exec "$JAVA_HOME/bin/java" "$@"' java "$@"
 END
     chmod +x "$work/bin/java"
-    matrix "$1" -Djvm="$work/bin/java"
+    REAL_JAVA_HOME=$JAVA_HOME matrix "$1" -Djvm="$work/bin/java"
 }
 
 clickhouse() {
@@ -101,7 +103,7 @@ clickhouse() {
 upgrades() {
     need_history
     ready
-    matrix "$1"
+    matrix "$@"
 }
 
 bench_matrix() {
