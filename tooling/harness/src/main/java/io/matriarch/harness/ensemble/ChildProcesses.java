@@ -46,7 +46,12 @@ public final class ChildProcesses {
 
     /** Creates a temporary directory that is deleted when this JVM exits. */
     public static Path temporaryDirectory(String prefix) throws IOException {
-        Path directory = Files.createTempDirectory(prefix);
+        return temporaryDirectory(Path.of(System.getProperty("java.io.tmpdir")), prefix);
+    }
+
+    /** Like {@link #temporaryDirectory(String)}, in an existing directory. */
+    public static Path temporaryDirectory(Path parent, String prefix) throws IOException {
+        Path directory = Files.createTempDirectory(parent, prefix);
         DIRECTORIES.add(directory);
         return directory;
     }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param flavorJvmFlags additional flags for the JVMs of one implementation
  * @param apacheLogLevel log level of ZooKeeper servers: WARN for low overhead, INFO for diagnosis
  * @param apacheLibraries by server id, the directory with the jars of a ZooKeeper release; the default is the release that the build copied
+ * @param launcher the {@code bin/matriarch} of the Matriarch servers; the default is {@link Installation#launcher()}
  */
 public record EnsembleOptions(
         Path directory,
@@ -29,7 +31,8 @@ public record EnsembleOptions(
         List<String> jvmFlags,
         Map<Flavor, List<String>> flavorJvmFlags,
         String apacheLogLevel,
-        Map<Integer, Path> apacheLibraries) {
+        Map<Integer, Path> apacheLibraries,
+        Optional<Path> launcher) {
 
     /** Returns options for {@code count} servers of one implementation, with small heaps, two-second ticks and log level INFO. */
     public static EnsembleOptions of(Path directory, Flavor flavor, int count) {
@@ -39,7 +42,16 @@ public record EnsembleOptions(
     /** Returns options for servers 1, 2, 3… of these implementations, with the defaults of {@link #of(Path, Flavor, int)}. */
     public static EnsembleOptions of(Path directory, List<Flavor> flavors) {
         return new EnsembleOptions(
-                directory, List.copyOf(flavors), Set.of(), 256, Map.of(), List.of(), Map.of(), "INFO", Map.of());
+                directory,
+                List.copyOf(flavors),
+                Set.of(),
+                256,
+                Map.of(),
+                List.of(),
+                Map.of(),
+                "INFO",
+                Map.of(),
+                Optional.empty());
     }
 
     /** Returns a copy in which these servers are observers. */
@@ -53,7 +65,8 @@ public record EnsembleOptions(
                 jvmFlags,
                 flavorJvmFlags,
                 apacheLogLevel,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy with another heap size. */
@@ -67,7 +80,8 @@ public record EnsembleOptions(
                 jvmFlags,
                 flavorJvmFlags,
                 apacheLogLevel,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy with an additional zoo.cfg entry. */
@@ -83,7 +97,8 @@ public record EnsembleOptions(
                 jvmFlags,
                 flavorJvmFlags,
                 apacheLogLevel,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy with an additional JVM flag for every server. */
@@ -99,7 +114,8 @@ public record EnsembleOptions(
                 more,
                 flavorJvmFlags,
                 apacheLogLevel,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy with an additional JVM flag that a server gets while it runs as this implementation. */
@@ -117,7 +133,8 @@ public record EnsembleOptions(
                 jvmFlags,
                 more,
                 apacheLogLevel,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy with another log level for ZooKeeper servers. */
@@ -131,7 +148,8 @@ public record EnsembleOptions(
                 jvmFlags,
                 flavorJvmFlags,
                 level,
-                apacheLibraries);
+                apacheLibraries,
+                launcher);
     }
 
     /** Returns a copy in which all ZooKeeper servers run the release in this directory of jars. */
@@ -148,6 +166,30 @@ public record EnsembleOptions(
         Map<Integer, Path> more = new LinkedHashMap<>(apacheLibraries);
         more.put(sid, library.toAbsolutePath());
         return new EnsembleOptions(
-                directory, flavors, observers, heapMegabytes, settings, jvmFlags, flavorJvmFlags, apacheLogLevel, more);
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                settings,
+                jvmFlags,
+                flavorJvmFlags,
+                apacheLogLevel,
+                more,
+                launcher);
+    }
+
+    /** Returns a copy in which this launcher, such as that of another checkout, starts the Matriarch servers. */
+    public EnsembleOptions withLauncher(Path script) {
+        return new EnsembleOptions(
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                settings,
+                jvmFlags,
+                flavorJvmFlags,
+                apacheLogLevel,
+                apacheLibraries,
+                Optional.of(script.toAbsolutePath()));
     }
 }

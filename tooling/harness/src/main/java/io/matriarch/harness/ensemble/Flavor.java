@@ -12,8 +12,8 @@ public enum Flavor {
     /** Matriarch, started with {@code bin/matriarch server CONF}. The launcher execs the JVM. */
     MATRIARCH("Matriarch") {
         @Override
-        List<String> command(Path configFile, Path directory, Optional<Path> apacheLibrary, List<String> jvmFlags) {
-            return List.of(Installation.launcher().toString(), "server", configFile.toString());
+        List<String> command(Path configFile, Path directory, Optional<Path> release, List<String> jvmFlags) {
+            return List.of(release.orElseGet(Installation::launcher).toString(), "server", configFile.toString());
         }
 
         @Override
@@ -35,7 +35,7 @@ public enum Flavor {
     /** Apache ZooKeeper on a separate class path. The default release is the one that the build copied. */
     APACHE("Apache ZooKeeper") {
         @Override
-        List<String> command(Path configFile, Path directory, Optional<Path> apacheLibrary, List<String> jvmFlags) {
+        List<String> command(Path configFile, Path directory, Optional<Path> release, List<String> jvmFlags) {
             List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(jvmFlags);
@@ -45,10 +45,8 @@ public enum Flavor {
                     + directory.resolve(ServerProcess.LOG4J_FILE).toUri());
             command.add("-Dzookeeper.jmx.log4j.disable=true");
             command.add("-cp");
-            command.add(apacheLibrary
-                    .orElseGet(Installation::apacheLibrary)
-                    .resolve("*")
-                    .toString());
+            command.add(
+                    release.orElseGet(Installation::apacheLibrary).resolve("*").toString());
             command.add("org.apache.zookeeper.server.quorum.QuorumPeerMain");
             command.add(configFile.toString());
             return command;
@@ -71,7 +69,8 @@ public enum Flavor {
         return label;
     }
 
-    abstract List<String> command(Path configFile, Path directory, Optional<Path> apacheLibrary, List<String> jvmFlags);
+    /** Returns the command line. {@code release} replaces the default launcher of Matriarch, or the default jars of ZooKeeper. */
+    abstract List<String> command(Path configFile, Path directory, Optional<Path> release, List<String> jvmFlags);
 
     abstract Map<String, String> environment(List<String> jvmFlags);
 }

@@ -28,6 +28,7 @@ public final class ServerProcess implements AutoCloseable {
     private final Path directory;
     private final InetSocketAddress clientAddress;
     private final Optional<Path> apacheLibrary;
+    private final Optional<Path> launcher;
     private final List<String> jvmFlags;
     private final Map<Flavor, List<String>> flavorJvmFlags;
     private Flavor flavor;
@@ -41,6 +42,7 @@ public final class ServerProcess implements AutoCloseable {
         this.clientAddress = clientAddress;
         this.flavor = options.flavors().get(sid - 1);
         this.apacheLibrary = Optional.ofNullable(options.apacheLibraries().get(sid));
+        this.launcher = options.launcher();
         this.jvmFlags = jvmFlags;
         this.flavorJvmFlags = options.flavorJvmFlags();
     }
@@ -83,7 +85,8 @@ public final class ServerProcess implements AutoCloseable {
         List<String> flags = new ArrayList<>(jvmFlags);
         flags.addAll(flavorJvmFlags.getOrDefault(flavor, List.of()));
         List<String> command = new ArrayList<>(words);
-        command.addAll(flavor.command(configFile(), directory, apacheLibrary, flags));
+        command.addAll(
+                flavor.command(configFile(), directory, flavor == Flavor.APACHE ? apacheLibrary : launcher, flags));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.directory(directory.toFile());
         builder.environment().keySet().removeAll(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS"));

@@ -86,6 +86,14 @@ public final class LoadClient implements AutoCloseable {
         return new LoadResult(elapsed, cpu, result, errors() - errorsBefore);
     }
 
+    /** Runs a load on idle connections, waits for all responses, and returns their number. No request is left uncounted. */
+    public long burst(Load load, Duration duration) throws IOException {
+        latencies.reset();
+        keepBusyUntil(System.nanoTime() + duration.toNanos(), load);
+        drain();
+        return latencies.getTotalCount();
+    }
+
     /**
      * Runs a load while an action takes place.
      * @param warmUp the time before the action
