@@ -35,7 +35,12 @@ class BenchOptionConventionTest {
     }
 
     private static double millis(OptionSpec option, String text) {
-        option.command().commandLine().parseArgs(option.longestName(), text);
+        Stream<String> operands =
+                option.command().positionalParameters().stream().map(parameter -> "operand");
+        option.command()
+                .commandLine()
+                .parseArgs(Stream.concat(Stream.of(option.longestName(), text), operands)
+                        .toArray(String[]::new));
         Object value = option.getValue();
         return ((Number) (value instanceof List<?> list ? list.get(0) : value)).doubleValue();
     }

@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.StatUtils;
 
-/** The order statistics of one or more samples. Loads with too many samples to keep use HdrHistogram instead. */
+/** The statistics of one or more samples. Loads with too many samples to keep use HdrHistogram instead. */
 public final class Statistics {
     private final double[] sorted;
 
@@ -43,6 +45,28 @@ public final class Statistics {
     /** Returns the middle sample, or for an even count the mean of the two middle samples. */
     public double median() {
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    /** Returns the arithmetic mean. */
+    public double mean() {
+        return StatUtils.mean(sorted);
+    }
+
+    /** Returns the geometric mean. The samples must be positive. */
+    public double geometricMean() {
+        return StatUtils.geometricMean(sorted);
+    }
+
+    /**
+     * Returns half the width of Student's confidence interval for the mean, or infinity for one sample. The samples must be independent.
+     * @param confidence between 0 and 1, such as 0.99
+     */
+    public double marginOfError(double confidence) {
+        if (sorted.length == 1) {
+            return Double.POSITIVE_INFINITY;
+        }
+        double t = new TDistribution(null, sorted.length - 1).inverseCumulativeProbability((1 + confidence) / 2);
+        return t * Math.sqrt(StatUtils.variance(sorted) / sorted.length);
     }
 
     /** Returns the first sample after the lowest 99%. For up to 100 samples, this is the maximum. */
