@@ -38,7 +38,8 @@ final class LoadExperiments {
     static List<Experiment> all() {
         return List.of(
                 Experiment.headline("young-writes", LoadExperiments::firstWrites),
-                Experiment.headline("young-load", LoadExperiments::coldLoad),
+                Experiment.headline("young-load", context -> coldLoad(context, 10, ReportMetric.YOUNG_WRITES)),
+                Experiment.headline("young-reads", context -> coldLoad(context, 0, ReportMetric.YOUNG_READS)),
                 Experiment.headline("young-sessions", LoadExperiments::coldSessions),
                 Experiment.headline("warm", LoadExperiments::warm),
                 Experiment.full("kill-5", context -> kill(context, 5, ReportMetric.KILL_5)));
@@ -59,16 +60,14 @@ final class LoadExperiments {
         }
     }
 
-    private static void coldLoad(ExperimentContext context) throws IOException {
+    private static void coldLoad(ExperimentContext context, int writesInTen, ReportMetric metric) throws IOException {
         try (EnsembleProcess ensemble = context.start(context.options(3, HEAP_MEGABYTES));
                 Swarm swarm = new Swarm(ensemble.clientAddresses(), 16, BIG_BUFFER_BYTES)) {
-            RequestGenerator writes = prepare(swarm, 10);
+            RequestGenerator requests = prepare(swarm, writesInTen);
             double before = ExperimentContext.cpuMicros(ensemble);
-            LoadResult result = swarm.load(writes, 64, Duration.ZERO, context.time(3));
+            LoadResult result = swarm.load(requests, 64, Duration.ZERO, context.time(3));
             context.addRate(
-                    ReportMetric.YOUNG_WRITES,
-                    0,
-                    ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
+                    metric, 0, ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 

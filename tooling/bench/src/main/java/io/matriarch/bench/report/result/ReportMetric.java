@@ -9,6 +9,7 @@ public enum ReportMetric {
     FIRST_WRITES_750(Section.COLD, "writes 501 to 750", "ms"),
     FIRST_WRITES_1000(Section.COLD, "writes 751 to 1,000", "ms"),
     YOUNG_WRITES(Section.COLD, "1 KiB writes, 16 clients × 64 in flight, first 3 s", "/s"),
+    YOUNG_READS(Section.COLD, "1 KiB reads, 16 clients × 64 in flight, first 3 s", "/s"),
     YOUNG_SESSIONS(Section.COLD, "sessions opened, used and closed, first 3 s", "/s"),
     WRITES(Section.WARM, "1 KiB writes, 16 clients × 64 in flight", "/s"),
     READS(Section.WARM, "1 KiB reads, 16 clients × 64 in flight", "/s"),
