@@ -48,8 +48,11 @@ final class KillsChart {
         add(svg, "<rect width='100%%' height='100%%' fill='#fff'/>");
         add(
                 svg,
-                "<text x='20' y='30' font-size='17' font-weight='bold' fill='#222'>Failover"
+                "<text x='20' y='22' font-size='17' font-weight='bold' fill='#222'>Failover"
                         + " time after kill -9 of a service&#39;s leader</text>");
+        add(
+                svg,
+                "<text x='20' y='41' fill='#222'>Matriarch with its last-will option (needs a witness), compared with other libraries at their default timeouts</text>");
         for (int i = 0; i <= DECADES; i++) {
             double x = x(Math.pow(10, i));
             add(svg, "<line x1='%.0f' y1='%d' x2='%.0f' y2='%d' stroke='#ddd'/>", x, TOP - 8, x, height - 26);
@@ -61,7 +64,7 @@ final class KillsChart {
         add(
                 svg,
                 "<text x='%d' y='%d' fill='#666' font-size='12'>Bar: median; line: maximum."
-                        + " Three servers (etcd: one), default settings.</text>",
+                        + " Three servers (etcd: one).</text>",
                 LEFT,
                 height - 8);
         return svg.append("</svg>\n").toString();

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Formats the results of a run as a table and as JSON (docs/performance.md). */
+/** Formats the results of a run as a table and as JSON (docs/benchmarks.md). */
 final class WorkloadReport {
     private static final int SCHEMA = 1;
     private static final Table TABLE = new Table()
