@@ -6,8 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
-import org.apache.commons.math3.distribution.TDistribution;
-import org.apache.commons.math3.stat.StatUtils;
 
 /** The statistics of one or more samples. Loads with too many samples to keep use HdrHistogram instead. */
 public final class Statistics {
@@ -49,12 +47,12 @@ public final class Statistics {
 
     /** Returns the arithmetic mean. */
     public double mean() {
-        return StatUtils.mean(sorted);
+        return Arrays.stream(sorted).sum() / sorted.length;
     }
 
     /** Returns the geometric mean. The samples must be positive. */
     public double geometricMean() {
-        return StatUtils.geometricMean(sorted);
+        return Math.exp(Arrays.stream(sorted).map(Math::log).sum() / sorted.length);
     }
 
     /**
@@ -65,8 +63,28 @@ public final class Statistics {
         if (sorted.length == 1) {
             return Double.POSITIVE_INFINITY;
         }
-        double t = new TDistribution(null, sorted.length - 1).inverseCumulativeProbability((1 + confidence) / 2);
-        return t * Math.sqrt(StatUtils.variance(sorted) / sorted.length);
+        double mean = mean();
+        double squares = Arrays.stream(sorted)
+                .map(sample -> (sample - mean) * (sample - mean))
+                .sum();
+        int degrees = sorted.length - 1;
+        return criticalT(degrees, confidence) * Math.sqrt(squares / degrees / sorted.length);
+    }
+
+    /** Integrates Student's density. With t = sqrt(degrees) tan(a), it is proportional to cos(a)^(degrees - 1), for a up to a right angle. */
+    private static double criticalT(int degrees, double confidence) {
+        double[] areas = new double[2000];
+        double step = Math.PI / 2 / (areas.length - 1);
+        for (int i = 1; i < areas.length; i++) {
+            areas[i] = areas[i - 1] + Math.pow(Math.cos((i - 0.5) * step), degrees - 1);
+        }
+        double wanted = confidence * areas[areas.length - 1];
+        int below = 0;
+        while (areas[below + 1] < wanted) {
+            below++;
+        }
+        double fraction = (wanted - areas[below]) / (areas[below + 1] - areas[below]);
+        return Math.sqrt(degrees) * Math.tan((below + fraction) * step);
     }
 
     /** Returns the first sample after the lowest 99%. For up to 100 samples, this is the maximum. */

@@ -2,6 +2,7 @@ package io.matriarch.bench.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -33,5 +34,19 @@ class StatisticsTest {
     @Test
     void emptyInput_isRejected() {
         assertThatThrownBy(() -> Statistics.of(List.of())).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void marginOfError_matchesTheTablesOfStudentsDistribution() {
+        assertThat(withStandardErrorOne(2).marginOfError(0.99)).isCloseTo(63.657, within(0.001));
+        assertThat(withStandardErrorOne(4).marginOfError(0.95)).isCloseTo(3.182, within(0.001));
+        assertThat(withStandardErrorOne(16).marginOfError(0.99)).isCloseTo(2.947, within(0.001));
+        assertThat(withStandardErrorOne(121).marginOfError(0.99)).isCloseTo(2.617, within(0.001));
+    }
+
+    private static Statistics withStandardErrorOne(int count) {
+        double[] samples = new double[count];
+        samples[0] = count;
+        return Statistics.of(samples);
     }
 }
