@@ -16,11 +16,13 @@
     </license>
   </licenses>
   <developers>
-    <developer><name>The Matriarch developers</name></developer>
+    <developer><name>${matriarch.maintainer.name}</name><email>${matriarch.maintainer.email}</email></developer>
   </developers>
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
     <connection>scm:git:${matriarch.repository}</connection>
+    <developerConnection>scm:git:${matriarch.repository}</developerConnection>
     <url>${matriarch.repository}</url>
+    <tag>${matriarch.commit}</tag>
   </scm>
 
   <!-- In dependency order. -->
@@ -67,9 +69,14 @@
     <test.jvm.memory>-XX:+UseSerialGC -Xmx2g</test.jvm.memory>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Metadata of the published POMs. The project has no public address, so the publisher sets one with -Dmatriarch.url. -->
+    <!-- Metadata of the published POMs. The project has no public address, so bin/release supplies the real values. -->
     <matriarch.url>pkg:maven/io.matriarch/matriarch</matriarch.url>
     <matriarch.repository>.</matriarch.repository>
+    <matriarch.commit>HEAD</matriarch.commit>
+    <matriarch.maintainer.name>The Matriarch developers</matriarch.maintainer.name>
+    <matriarch.maintainer.email/>
+    <!-- Each module whose Javadoc is published sets this to false. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -259,9 +266,26 @@
 
   <profiles>
     <profile>
-      <!-- Also builds source and Javadoc jars: mvn install -Ppublish -DskipTests -pl tooling/publish/bom,tooling/publish/testkit,spring-boot -am -->
+      <!-- Also builds source jars, Javadoc jars and SBOMs. bin/release signs and uploads them; see docs/releasing.md. -->
       <id>publish</id>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <!-- For the modules that embed other projects' classes. Writes target/bom.json. -->
+              <groupId>org.cyclonedx</groupId>
+              <artifactId>cyclonedx-maven-plugin</artifactId>
+              <version>2.9.1</version>
+              <configuration>
+                <outputFormat>json</outputFormat>
+                <includeProvidedScope>false</includeProvidedScope>
+                <skipNotDeployed>false</skipNotDeployed>
+                <skipAttach>true</skipAttach>
+              </configuration>
+              <executions><execution><id>sbom</id><phase>prepare-package</phase><goals><goal>makeBom</goal></goals></execution></executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -284,6 +308,8 @@
               </excludePackageNames>
               <notimestamp>true</notimestamp>
               <detectJavaApiLink>false</detectJavaApiLink>
+              <!-- Links to other modules would point to Javadoc below the project's URL, which a release does not upload. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
               <quiet>true</quiet>
             </configuration>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>

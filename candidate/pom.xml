@@ -10,6 +10,10 @@
   <name>Matriarch :: candidate</name>
   <description>Client-side leader election on a ZooKeeper tree</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId>

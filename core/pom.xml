@@ -10,6 +10,10 @@
   <name>Matriarch :: core</name>
   <description>Elections, Zab, requests, sessions, the tree: deterministic, without I/O</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,10 @@
   <name>Matriarch :: server</name>
   <description>The host of the core: sockets, files, clock and configuration</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId></dependency>

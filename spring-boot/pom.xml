@@ -16,6 +16,7 @@
     <spring-boot.current>4.2.0</spring-boot.current>
     <shedlock.version>6.10.0</shedlock.version>
     <spring-cloud-zookeeper.version>4.3.0</spring-cloud-zookeeper.version>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -10,6 +10,10 @@
   <name>Matriarch :: storage</name>
   <description>Transaction log, snapshots and epoch files over a small file-system port</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId></dependency>

@@ -11,6 +11,10 @@
   <name>Matriarch :: testkit</name>
   <description>Servers and ensembles inside a JUnit test</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
     <!-- Only for the junit package, whose users already have JUnit. -->

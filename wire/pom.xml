@@ -10,6 +10,10 @@
   <name>Matriarch :: wire</name>
   <description>Values and codecs of every wire and disk record</description>
 
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
   </dependencies>

@@ -22,7 +22,6 @@
   <properties>
     <!-- The classes of the server module are shaded into this jar. -->
     <maven.source.skip>true</maven.source.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <build>
@@ -71,6 +70,7 @@
       <id>publish</id>
       <build>
         <plugins>
+          <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-jar-plugin</artifactId>

@@ -23,7 +23,6 @@
   <properties>
     <!-- The classes of the testkit module are shaded into this jar. -->
     <maven.source.skip>true</maven.source.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <build>
