@@ -1,0 +1,21 @@
+<!-- A user of the uploaded release. Other projects' artifacts come from this machine's local repository, if it has them. -->
+<settings>
+  <servers>
+    <server><id>release</id><username>trial</username><password>${env.TRIAL_PASSWORD}</password></server>
+  </servers>
+  <profiles>
+    <profile>
+      <id>trial</id>
+      <repositories>
+        <repository><id>cache</id><url>${env.TRIAL_CACHE}</url><releases><checksumPolicy>ignore</checksumPolicy></releases></repository>
+        <repository><id>release</id><url>${env.TRIAL_URL}</url><releases><checksumPolicy>fail</checksumPolicy></releases></repository>
+      </repositories>
+      <pluginRepositories>
+        <pluginRepository>
+          <id>cache</id><url>${env.TRIAL_CACHE}</url><releases><checksumPolicy>ignore</checksumPolicy></releases>
+        </pluginRepository>
+      </pluginRepositories>
+    </profile>
+  </profiles>
+  <activeProfiles><activeProfile>trial</activeProfile></activeProfiles>
+</settings>
