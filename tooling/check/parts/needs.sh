@@ -2,6 +2,8 @@
 # The prerequisites of the suites. Each function provides one, or records what is missing and how to get it.
 # Downloads go to CHECK_TOOLS. The system changes only if CHECK_INSTALL is true.
 
+checkout=$PWD
+
 gap() { echo "$*" | tee -a "$CHECK_GAPS"; }
 
 # Ends a suite's prerequisites. With "anyway", the suite runs without the missing ones, and is incomplete at best.
@@ -58,7 +60,7 @@ download() {
     if [ "$(cat "$directory.done" 2> /dev/null)" = "$*" ] && [ -d "$directory" ]; then return; fi
     rm -rf "$directory" "$directory.done"
     mkdir -p "$directory"
-    if (cd "$directory" && "$@"); then echo "$*" > "$directory.done"; else gap "download failed: $*"; fi
+    if (cd "$directory" && "$@"); then echo "$*" > "$directory.done"; else gap "cannot download or build: $*"; fi
 }
 
 debian_packages() {
@@ -78,6 +80,12 @@ END
     mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory=lib
 }
 
+# released_build COMMIT: the first release has no command "build". Its launcher builds, and then rejects the command.
+released_build() {
+    git -C "$checkout" archive "$1" | tar -x || return
+    bin/matriarch build || [ -f cli/target/launcher/stamp ]
+}
+
 # need_unpacked PROGRAM PACKAGE...: unpacks the packages instead of installing them, which needs no root and starts no service.
 need_unpacked() {
     if has "$1"; then return; fi
@@ -91,12 +99,21 @@ need_prometheus() {
     need_unpacked promtool promtool
 }
 
+# need_conda PROGRAM PACKAGE...: from conda-forge, for programs that Debian lacks.
+need_conda() {
+    if has "$1"; then return; fi
+    has micromamba || { gap "requires $1 in PATH, or micromamba to download it"; return; }
+    download "conda/$1" micromamba create -q -y -p ./env --override-channels -c conda-forge "${@:2}"
+    PATH=$CHECK_TOOLS/conda/$1/env/bin:$PATH
+}
+
+need_helm() { need_conda helm kubernetes-helm=4; }
+
 need_kubernetes() {
-    if has helm && has kubectl && has etcd && has kube-apiserver && has kube-controller-manager && has kube-scheduler; then return; fi
-    has micromamba || { gap "requires micromamba in PATH, to download Helm, etcd and Kubernetes from conda-forge"; return; }
-    download kubernetes micromamba create -q -y -p ./env --override-channels -c conda-forge \
-        kubernetes-helm=4 kubernetes-server=1.34 kubernetes-client=1.34 etcd
-    PATH=$CHECK_TOOLS/kubernetes/env/bin:$PATH
+    need_helm
+    need_conda kube-apiserver kubernetes-server=1.34 kubernetes-client=1.34
+    need_conda kubectl kubernetes-client=1.34
+    need_conda etcd etcd
 }
 
 need_kazoo() { need /usr/lib/python3/dist-packages/{kazoo=python3-kazoo,puresasl=python3-pure-sasl}; }

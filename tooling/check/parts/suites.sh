@@ -35,6 +35,12 @@ conclusive() {
     gap "some cases are inconclusive; repeat on an idle machine"
 }
 
+# Runs a script that is built on Python's unittest, which exits with 0 after skipping tests.
+unittest() {
+    logged "$@" 2>&1 | tee "$work/unittest.txt"
+    if grep -q '^OK (.*skipped' "$work/unittest.txt"; then gap "skipped tests; see the log"; fi
+}
+
 # --- JUnit ---------------------------------------------------------------------------------------------------------------
 verify() {
     need_namespaces
@@ -100,10 +106,13 @@ clickhouse() {
     matrix "$1" -Dmatriarch.chdb="$CHECK_TOOLS/chdb"
 }
 
+# upgrades CLASS SEED COMMIT...
 upgrades() {
+    local release
     need_history
+    for release in "${@:3}"; do download "releases/$release" released_build "$release"; done
     ready
-    matrix "$@"
+    matrix "$1" -Dmatriarch.seed="$2" -Dupgrade.builds="$CHECK_TOOLS/releases" -Dupgrade.releases="${*:3}"
 }
 
 bench_matrix() {
@@ -209,7 +218,7 @@ chart() {
     need_kubernetes
     ready
     build dist
-    logged dist/kubernetes/try.sh
+    unittest dist/kubernetes/try.sh
 }
 
 packaged_wrappers() {

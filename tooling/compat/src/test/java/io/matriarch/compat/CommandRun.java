@@ -26,7 +26,17 @@ record CommandRun(int exit, List<String> output) {
 
     /** Runs it to its end, with {@code input} as its standard input. */
     static CommandRun reading(Path input, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Installation.launcher().toString()));
+        return run(Installation.launcher(), input, arguments);
+    }
+
+    /** Runs the launcher of another version, without input. */
+    static CommandRun withLauncher(Path launcher, String... arguments) throws IOException, InterruptedException {
+        return run(launcher, Path.of("/dev/null"), arguments);
+    }
+
+    private static CommandRun run(Path launcher, Path input, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("matriarch-run", ".txt");
         Process process = new ProcessBuilder(command)

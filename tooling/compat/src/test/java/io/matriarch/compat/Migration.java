@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -36,6 +37,11 @@ final class Migration {
 
     /** From Apache's to ours and back; returns what is wrong after it. */
     Verdict thereAndBack() throws Exception {
+        return thereAndBack(server -> server.startAs(Servers.underTest()), server -> server.startAs(Flavor.APACHE));
+    }
+
+    /** The same for any two versions. Each function starts a stopped server in one of them. */
+    Verdict thereAndBack(Consumer<ServerProcess> startNew, Consumer<ServerProcess> startOld) throws Exception {
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         RecordingWatcher watcher = new RecordingWatcher();
@@ -47,9 +53,9 @@ final class Migration {
             watching.getChildren("/watched", true);
             writers.add(new Writer(ensemble.connectString(), "/first", Duration.ofMillis(10)));
             writers.add(new Writer(ensemble.connectString(), "/second", Duration.ofMillis(10)));
-            replaceEach(Servers.underTest(), writers);
+            replaceEach(startNew, writers);
             verifyAsAnOperatorDoes();
-            replaceEach(Flavor.APACHE, writers);
+            replaceEach(startOld, writers);
             for (Writer writer : writers) {
                 writer.stopWriting();
                 acknowledged += writer.count();
@@ -79,7 +85,7 @@ final class Migration {
                 verdict.of(Verdict.Check.DIFFERING).size());
     }
 
-    private void replaceEach(Flavor by, List<Writer> writers) {
+    private void replaceEach(Consumer<ServerProcess> start, List<Writer> writers) {
         List<ServerProcess> inOrder = new ArrayList<>(ensemble.servers());
         ServerProcess leader = ensemble.leader();
         inOrder.remove(leader);
@@ -87,7 +93,7 @@ final class Migration {
         for (ServerProcess server : inOrder) {
             server.stop();
             awaitWrites(writers);
-            server.startAs(by);
+            start.accept(server);
             ensemble.awaitServing(BOUND);
             restarts++;
             awaitWrites(writers);
