@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,6 +45,12 @@ class UpgradeMatrix {
     @BeforeAll
     static void requireBuilds() {
         assumeTrue(System.getProperty(BUILDS) != null, "run 'bin/release-check upgrades', which builds the releases");
+    }
+
+    /** JUnit would warn about a link that leaves the temporary directory. */
+    @AfterEach
+    void uninstall() throws IOException {
+        Files.deleteIfExists(directory.resolve("matriarch"));
     }
 
     static Stream<String> releases() {
@@ -174,7 +181,7 @@ class UpgradeMatrix {
     /** Points the link through which all servers start to this version. */
     private Path install(Path launcher) {
         try {
-            Files.deleteIfExists(directory.resolve("matriarch"));
+            uninstall();
             return Files.createSymbolicLink(directory.resolve("matriarch"), launcher);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
