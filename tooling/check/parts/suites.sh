@@ -256,6 +256,13 @@ libraries() {
     logged tooling/outside/try-clone.sh
 }
 
+publish() {
+    need gpg gpg-agent python3 dpkg-deb=dpkg
+    need_helm
+    ready
+    unittest tooling/publish/try.sh
+}
+
 rm -rf "$work"
 mkdir -p "$work"
 need mvn=maven
