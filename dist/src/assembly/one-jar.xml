@@ -10,7 +10,7 @@
       <zipfileset src="${build}/${first}"/>
       <zipgroupfileset dir="${build}/libraries" includes="*.jar"/>
     </jar>
-    <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" failonerror="true">
+    <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" fork="true" failonerror="true">
       <arg file="${build}/merged.jar"/>
       <arg file="${build}/with-lambdas.jar"/>
     </java>
