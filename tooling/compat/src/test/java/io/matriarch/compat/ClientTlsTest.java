@@ -74,7 +74,8 @@ class ClientTlsTest {
                             "its certificate CN=late is expired or not yet valid",
                             "not signed by a CA in the trust store")
                     .contains("it uses plaintext; set zookeeper.client.secure=true")
-                    .contains("it rejected the handshake (Received fatal alert: certificate_unknown)");
+                    // The client's JDK chooses the alert.
+                    .containsPattern("it rejected the handshake .*fatal alert: (certificate_unknown|bad_certificate)");
         }
         alone.close();
         return outcomes;

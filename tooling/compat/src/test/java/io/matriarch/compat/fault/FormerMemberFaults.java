@@ -53,17 +53,17 @@ class FormerMemberFaults {
         shell = new OperatorShell(ensemble);
         try {
             loseMajority(isDynamic);
-            shell.run(1, "matriarch recover $CFG --yes; cp $CFG alone.cfg");
+            shell.run(1, "matriarch recover \"$CFG\" --yes; cp \"$CFG\" alone.cfg");
             returnWhileTheyAreListed();
             returnWhileTheSurvivorIsAlone();
             if (!isDynamic) {
                 returnAfterRegrowth();
             }
-            assertThat(shell.run(2, "matriarch log $DATA"))
+            assertThat(shell.run(2, "matriarch log \"$DATA\""))
                     .as("the former member's own history")
                     .contains("/lost");
-            assertThat(Long.parseLong(
-                            shell.run(2, "cat $DATA/version-2/acceptedEpoch").strip()))
+            assertThat(Long.parseLong(shell.run(2, "cat \"$DATA\"/version-2/acceptedEpoch")
+                            .strip()))
                     .isLessThan(10_000);
         } finally {
             ensemble.close();
@@ -74,7 +74,7 @@ class FormerMemberFaults {
         ensemble.startAll();
         ensemble.awaitServing(Addresses.START_BOUND);
         shell.run(1, SHELL + "create /kept");
-        assertThat(shell.run(1, "! matriarch recover $CFG --yes --force")).contains("is running");
+        assertThat(shell.run(1, "! matriarch recover \"$CFG\" --yes --force")).contains("is running");
         ensemble.server(1).kill();
         shell.run(2, SHELL + "create /lost");
         if (isDynamic) {
@@ -83,12 +83,12 @@ class FormerMemberFaults {
                     SHELL + "reconfig -add 'server.9=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next()
                             + ":observer;" + FreePorts.next() + "'");
         }
-        assertThat(shell.run(1, "! matriarch recover $CFG --yes --servers $SERVERS"))
+        assertThat(shell.run(1, "! matriarch recover \"$CFG\" --yes --servers $SERVERS"))
                 .contains("is serving clients");
         ensemble.server(3).kill();
         await().atMost(Addresses.START_BOUND)
                 .until(() -> ensemble.server(2).status().isEmpty());
-        assertThat(shell.run(1, "! matriarch recover $CFG --yes")).contains("Cannot compare server 2");
+        assertThat(shell.run(1, "! matriarch recover \"$CFG\" --yes")).contains("Cannot compare server 2");
         ensemble.server(2).kill();
     }
 
@@ -97,7 +97,7 @@ class FormerMemberFaults {
         ensemble.server(2).start();
         ensemble.server(3).start();
         ensemble.awaitServing(Addresses.START_BOUND);
-        shell.run(1, "cp $CFG.former $CFG");
+        shell.run(1, "cp \"$CFG\".former \"$CFG\"");
         ServerProcess survivor = ensemble.server(1);
         survivor.startAs(MATRIARCH);
         awaitInLog(survivor, FOREIGN, 1);
@@ -113,7 +113,7 @@ class FormerMemberFaults {
     }
 
     private void returnWhileTheSurvivorIsAlone() throws Exception {
-        shell.run(1, "cp alone.cfg $CFG");
+        shell.run(1, "cp alone.cfg \"$CFG\"");
         ensemble.server(1).startAs(APACHE);
         assertThat(shell.run(1, SHELL + "ls /"))
                 .as("ZooKeeper on the recovered files")
@@ -135,8 +135,8 @@ class FormerMemberFaults {
     }
 
     private void returnAfterRegrowth() throws Exception {
-        shell.run(1, "cp $CFG.former $CFG; systemctl restart matriarch");
-        shell.run(3, "mv $DATA/version-2 $DATA/lost; systemctl start matriarch");
+        shell.run(1, "cp \"$CFG\".former \"$CFG\"; systemctl restart matriarch");
+        shell.run(3, "mv \"$DATA\"/version-2 \"$DATA\"/lost; systemctl start matriarch");
         shell.run(3, SHELL + "create /new");
         ServerProcess survivor = ensemble.server(1);
         long before = count(survivor, FOREIGN);

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 class RunbookFaults {
     private static final int LARGE_BYTES = 100_000;
-    private static final String BACK_UP = "matriarch backup --servers $SERVERS --to $BACKUP";
+    private static final String BACK_UP = "matriarch backup --servers $SERVERS --to \"$BACKUP\"";
 
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
@@ -111,7 +111,7 @@ class RunbookFaults {
         shell.run(1, BACK_UP);
         ensemble.server(2).kill();
         ensemble.server(3).kill();
-        shell.run(2, "rm -r $DATA/version-2");
+        shell.run(2, "rm -r \"$DATA\"/version-2");
         await().atMost(Addresses.START_BOUND)
                 .until(() -> Files.readString(ensemble.server(1).log())
                         .matches("(?s).*no leader for [^\n]*matriarch recover.*"));
@@ -131,7 +131,7 @@ class RunbookFaults {
         create(1, 0, "/app/lost");
         for (ServerProcess server : ensemble.servers()) {
             server.kill();
-            shell.run(server.sid(), "rm -r $DATA");
+            shell.run(server.sid(), "rm -r \"$DATA\"");
         }
 
         execute(Runbook.ALL_DISKS_LOST, isClumsy);
@@ -146,7 +146,7 @@ class RunbookFaults {
         start(Runbook.LOST_DISK, UnaryOperator.identity());
         create(1, 0, "/app/kept");
         ensemble.server(3).kill();
-        shell.run(3, "rm -r $DATA");
+        shell.run(3, "rm -r \"$DATA\"");
 
         execute(Runbook.LOST_DISK, isClumsy);
         assertThat(servedChildren()).containsExactly("kept");
@@ -166,7 +166,7 @@ class RunbookFaults {
         assertThat(execute(Runbook.DAMAGED_FILE, isClumsy)).contains(log);
         assertThat(servedChildren()).hasSize(5);
         ensemble.server(3).stop();
-        shell.run(3, "matriarch server --check $CFG");
+        shell.run(3, "matriarch server --check \"$CFG\"");
     }
 
     @ParameterizedTest(name = "interrupted and repeated: {0}")
@@ -232,7 +232,9 @@ class RunbookFaults {
                 .isEqualTo(EnumSet.of(Runbook.DELETED_SUBTREE, Runbook.LOST_QUORUM, Runbook.DAMAGED_FILE)
                         .contains(runbook));
         for (int sid = 1; sid <= 3 && runbook == Runbook.ALL_DISKS_LOST; sid++) {
-            shell.run(sid, "systemctl stop matriarch; rm -r $DATA/version-2; mv $DATA/version-2.* $DATA/version-2");
+            shell.run(
+                    sid,
+                    "systemctl stop matriarch; rm -r \"$DATA\"/version-2; mv \"$DATA\"/version-2.* \"$DATA\"/version-2");
         }
         for (int sid = 1; sid <= 3; sid++) {
             shell.run(sid, "systemctl start matriarch");

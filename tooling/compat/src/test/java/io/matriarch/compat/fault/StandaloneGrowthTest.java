@@ -15,6 +15,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Executes docs/standalone.md on three hosts that each run a standalone server with a znode of its own. */
@@ -26,6 +28,7 @@ class StandaloneGrowthTest {
     private OperatorShell shell;
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the runbook uses GNU sed")
     void theDataOfTheFirstServerSurvivesGrowingAndShrinking() throws Exception {
         try (EnsembleProcess ensemble = SERVERS.create(
                 "growth",
@@ -39,7 +42,7 @@ class StandaloneGrowthTest {
                             .filter(line -> line.startsWith("server."))
                             .collect(Collectors.joining("\n")));
             for (int sid = 1; sid <= 3; sid++) {
-                shell.run(sid, "sed -i '/^server\\./d' $CFG; rm $DATA/myid; systemctl start matriarch");
+                shell.run(sid, "sed -i '/^server\\./d' \"$CFG\"; rm \"$DATA\"/myid; systemctl start matriarch");
             }
             for (int sid = 1; sid <= 3; sid++) {
                 createAndList(sid, "/host" + sid);
