@@ -67,6 +67,7 @@
     <!-- Options of the test JVMs, which a module can override. The JVMs are too short-lived to repay the optimizing compiler (C2). -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm.compiler>
     <test.jvm.memory>-XX:+UseSerialGC -Xmx2g</test.jvm.memory>
+    <test.perCpu>1</test.perCpu>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Metadata of the published POMs. The project has no public address, so bin/release supplies the real values. -->
@@ -196,6 +197,32 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory}</argLine>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- For modules whose tests mostly wait: sets test.parallelism to the module's test.perCpu times the CPUs, from 1 to 8. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <execution>
+              <id>count-cpus</id>
+              <phase>process-test-classes</phase>
+              <goals><goal>cpu-count</goal></goals>
+              <configuration><cpuCount>test.capacity</cpuCount><factor>${test.perCpu}</factor></configuration>
+            </execution>
+            <execution>
+              <id>limit-parallelism</id>
+              <phase>process-test-classes</phase>
+              <goals><goal>regex-property</goal></goals>
+              <configuration>
+                <name>test.parallelism</name>
+                <value>${test.capacity}</value>
+                <regex>^(9|\d\d+)$</regex>
+                <replacement>8</replacement>
+                <failIfNoMatch>false</failIfNoMatch>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- Shared by tooling/publish/server and tooling/publish/testkit, which must relocate alike. -->

@@ -36,12 +36,13 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin>
-        <!-- Many tests wait for processes and timeouts, so two JVMs run in parallel. -->
+        <!-- Many tests wait for processes and timeouts, so several JVMs run in parallel. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>${test.parallelism}</forkCount>
           <!-- This order starts the long tests of elect early. -->
           <runOrder>alphabetical</runOrder>
         </configuration>

@@ -13,6 +13,7 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <test.perCpu>1.5</test.perCpu>
   </properties>
 
   <dependencies>
@@ -37,6 +38,7 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
     </resources>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin>
         <!--
           Many tests wait for timeouts, so several JVMs run in parallel. Each runs one class at a time, because tests change system
@@ -45,7 +47,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>3</forkCount>
+          <forkCount>${test.parallelism}</forkCount>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled=true

@@ -34,8 +34,13 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <properties>
+    <test.perCpu>2</test.perCpu>
+  </properties>
+
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <!-- A ZooKeeper server with its admin port and Prometheus provider, in the provider's latest release. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -93,7 +98,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>4</forkCount>
+          <forkCount>${test.parallelism}</forkCount>
           <!-- This order starts the longest classes early and ends with short ones. -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>

@@ -30,7 +30,6 @@
         <!-- The peers of the measured server are the scripted peers from the tests of core. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
         <executions>
           <execution>
             <id>scripts-of-core</id>
