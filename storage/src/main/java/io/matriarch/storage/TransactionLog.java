@@ -55,6 +55,9 @@ final class TransactionLog {
     /** The offset up to which disk blocks are known to be allocated. */
     private long blocksEnd;
 
+    /** The bytes of small batches that must follow a large one before blocks are allocated again. */
+    private int smallBytesDue;
+
     private long unforcedBytes;
 
     /** A callback that is invoked before a log file is created. */
@@ -199,7 +202,9 @@ final class TransactionLog {
     /** Allocates disk blocks ahead of small batches; see {@link #BLOCKS_AHEAD_BYTES}. */
     private void allocateBlocks(FileSystem.WritableFile target, int length) throws IOException {
         long end = Math.min(position + BLOCKS_AHEAD_BYTES, knownSize);
-        if (position > blocksEnd && length <= SMALL_GROUP_BYTES && end > position) {
+        // Under a pipelined load, the next large batch would overwrite the zeros at once.
+        smallBytesDue = length > SMALL_GROUP_BYTES ? SMALL_GROUP_BYTES : Math.max(0, smallBytesDue - length);
+        if (position > blocksEnd && smallBytesDue == 0 && end > position) {
             target.write(position, ByteBuffer.allocate((int) (end - position)));
             blocksEnd = end;
         }

@@ -16,6 +16,7 @@ class BlocksAheadTest {
     private static final class Blocks extends ForwardingFileSystem {
         private int forces;
         private int costlyForces;
+        private long writtenBytes;
 
         Blocks() {
             super(new MemoryFileSystem());
@@ -33,6 +34,7 @@ class BlocksAheadTest {
                         blocksEnd = position + source.remaining();
                         isCostly = true;
                     }
+                    writtenBytes += source.remaining();
                     super.write(position, source);
                 }
 
@@ -59,5 +61,28 @@ class BlocksAheadTest {
         lane.close();
         assertThat(blocks.forces).isGreaterThanOrEqualTo(ENTRIES);
         assertThat(blocks.costlyForces).isLessThan(ENTRIES / 10);
+    }
+
+    @Test
+    void smallGroupsBetweenLargeOnes_writeNoZeros_untilTheLargeOnesEnd() {
+        Blocks blocks = new Blocks();
+        StorageLane lane =
+                StorageLane.open(blocks, Histories.options().withPreAllocBytes(1 << 20), new RecoveredHistory());
+        long bodiesBytes = 0;
+        for (int i = 1; i <= ENTRIES; i++) {
+            int bodyBytes = i % 2 == 1 ? 64 * BODY_BYTES : BODY_BYTES;
+            bodiesBytes += bodyBytes;
+            lane.perform(Histories.append(i, Histories.entry(Zxid.of(1, i), 1, bodyBytes)));
+            lane.force();
+        }
+        assertThat(blocks.writtenBytes).isLessThan(bodiesBytes * 11 / 10);
+
+        blocks.costlyForces = 0;
+        for (int i = ENTRIES + 1; i <= 2 * ENTRIES; i++) {
+            lane.perform(Histories.append(i, Histories.entry(Zxid.of(1, i), 1, BODY_BYTES)));
+            lane.force();
+        }
+        lane.close();
+        assertThat(blocks.costlyForces).isLessThan(ENTRIES / 5);
     }
 }
