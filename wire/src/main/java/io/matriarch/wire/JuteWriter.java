@@ -113,7 +113,7 @@ public final class JuteWriter {
         }
         if (array.length - written <= written >> 3) {
             Bytes result = Bytes.wrap(array, 0, written);
-            array = new byte[DEFAULT_CAPACITY];
+            array = Bytes.EMPTY.array(); // most writers are not used again
             return result;
         }
         return Bytes.wrap(Arrays.copyOf(array, written));
