@@ -6,6 +6,7 @@ import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.HeapLayout;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one account of a server's heap, from which every memory limit follows (ADR 14). <i>State</i> is the tree and the {@link Reservation}s
@@ -32,8 +33,8 @@ public final class HeapLedger {
     private final LongSupplier treeBytes;
     private final Reservation watches;
     private final Reservation connections;
-    private LongSupplier layoutBytes = () -> 0;
-    private LongSupplier sessionCount = () -> 0;
+    private HeapLayout layout = HeapLayout.STANDARD;
+    private @Nullable Supplier<DataTree> tree;
     private long correctionBytes;
     private long peakProposalBytes;
     private long openOutputBytes;
@@ -49,26 +50,32 @@ public final class HeapLedger {
 
     /** Counts the tree and its sessions as a JVM with {@code layout} stores them. */
     public void setLayout(HeapLayout layout, Supplier<DataTree> tree) {
-        layoutBytes = () -> tree.get().heapBytes(layout) - tree.get().heapBytes();
-        sessionCount = () -> tree.get().sessionCount();
+        this.layout = layout;
+        this.tree = tree;
+    }
+
+    private long layoutBytes() {
+        return tree == null ? 0 : tree.get().extraHeapBytes(layout);
     }
 
     /** The sessions of the ensemble. No more clients than that can return to this server. */
     public long sessionCount() {
-        return sessionCount.getAsLong();
+        return tree == null ? 0 : tree.get().sessionCount();
     }
 
     /** Converts the tree's size or limit from {@link HeapLayout#STANDARD} to bytes of this JVM. */
     public long localBytes(long standardBytes) {
-        return standardBytes == MemoryBudget.NO_LIMIT
-                ? standardBytes
-                : Math.max(1, standardBytes + layoutBytes.getAsLong());
+        return localBytes(standardBytes, layoutBytes());
+    }
+
+    private static long localBytes(long standardBytes, long layoutBytes) {
+        return standardBytes == MemoryBudget.NO_LIMIT ? standardBytes : Math.max(1, standardBytes + layoutBytes);
     }
 
     /** The heap use of the tree, sessions, watches, identities and connections. */
     public long stateBytes() {
         return treeBytes.getAsLong()
-                + layoutBytes.getAsLong()
+                + layoutBytes()
                 + sessionCount() * HeapEstimate.SESSION_BYTES
                 + watches.usedBytes()
                 + connections.usedBytes();
@@ -122,11 +129,24 @@ public final class HeapLedger {
 
     /** This server's limit for {@link DataTree#heapBytes()}, without the reserve for coordination. */
     public long treeLimitBytes() {
+        return treeLimitBytes(layoutBytes());
+    }
+
+    private long treeLimitBytes(long layoutBytes) {
         if (budget.treeLimitBytes() == MemoryBudget.NO_LIMIT) {
             return MemoryBudget.NO_LIMIT;
         }
-        long configuredBytes = budget.treeLimitBytes() - layoutBytes.getAsLong();
-        return Math.max(1, budget.isTreeLimitRaised() ? configuredBytes : Math.min(configuredBytes, unreservedBytes()));
+        long configuredBytes = budget.treeLimitBytes() - layoutBytes;
+        return Math.max(
+                1,
+                budget.isTreeLimitRaised() ? configuredBytes : Math.min(configuredBytes, unreservedBytes(layoutBytes)));
+    }
+
+    /** Whether a tree of this size has reached a percentage of this server's limit or of a lower one. Runs after every step. */
+    boolean reaches(long standardBytes, int percent, long otherLimitBytes) {
+        long layoutBytes = layoutBytes();
+        long limitBytes = Math.min(otherLimitBytes, treeLimitBytes(layoutBytes));
+        return localBytes(standardBytes, layoutBytes) >= localBytes(limitBytes, layoutBytes) / 100 * percent;
     }
 
     /** The size up to which overwrites that add no data may grow the tree. They may take a quarter of the minimum for buffers. */
@@ -174,9 +194,13 @@ public final class HeapLedger {
     }
 
     private long unreservedBytes() {
+        return unreservedBytes(layoutBytes());
+    }
+
+    private long unreservedBytes(long layoutBytes) {
         return budget.usableBytes()
                 - budget.minBufferBytes()
-                - layoutBytes.getAsLong()
+                - layoutBytes
                 - sessionCount() * HeapEstimate.SESSION_BYTES
                 - correctionBytes
                 - budget.reserveBytes()

@@ -114,8 +114,8 @@ public final class MemoryLimits {
     /** Warns once when the tree passes {@value #WARNING_PERCENT} % of the limit, and again only after it has shrunk. */
     public void check(long treeBytes, EffectSink out) {
         if (isNearLimit) {
-            isNearLimit = ledger.localBytes(treeBytes) >= ledger.localBytes(treeLimitBytes()) / 100 * RECOVERY_PERCENT;
-        } else if (ledger.localBytes(treeBytes) >= ledger.localBytes(treeLimitBytes()) / 100 * WARNING_PERCENT) {
+            isNearLimit = ledger.reaches(treeBytes, RECOVERY_PERCENT, memberLimitBytes);
+        } else if (ledger.reaches(treeBytes, WARNING_PERCENT, memberLimitBytes)) {
             isNearLimit = true;
             warn(out, nearLimit(treeBytes));
         }

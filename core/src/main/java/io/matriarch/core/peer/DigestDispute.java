@@ -106,7 +106,10 @@ final class DigestDispute {
 
     /** Returns the transition that {@code role} requests, unless a dispute requires an election. */
     Role.Next next(Role role) {
-        leader = role.leader() == null ? leader : role.leader();
+        ServerId named = role.leader();
+        if (named != null && !named.equals(leader)) {
+            leader = named;
+        }
         drift.stepped(role);
         String reason = exitReason;
         exitReason = null;

@@ -251,7 +251,12 @@ public final class DataTree {
 
     /** Like {@link #heapBytes()}, for a JVM with the given layout. */
     public long heapBytes(HeapLayout layout) {
-        return size.bytes(layout) + acls.heapBytes() + (layout.hasCompressedReferences() ? 0 : acls.heapBytes() / 5);
+        return heapBytes() + extraHeapBytes(layout);
+    }
+
+    /** The difference that the layout makes to {@link #heapBytes()}. It can be negative. */
+    public long extraHeapBytes(HeapLayout layout) {
+        return size.extraBytes(layout) + (layout.hasCompressedReferences() ? 0 : acls.heapBytes() / 5);
     }
 
     /** About the part of {@link #heapBytes()} that the ephemeral znodes of a session use. */

@@ -20,11 +20,10 @@ final class TreeSize {
         return standardBytes;
     }
 
-    long bytes(HeapLayout layout) {
+    long extraBytes(HeapLayout layout) {
         int regions = Long.SIZE - Long.numberOfLeadingZeros(layout.regionBytes() / HeapEstimate.REGION_BYTES);
-        return standardBytes
+        return largeArrayBytes[Math.min(regions, REGION_SIZES)]
                 - largeArrayBytes[1]
-                + largeArrayBytes[Math.min(regions, REGION_SIZES)]
                 + (layout.hasCompressedReferences() ? 0 : wideReferenceBytes);
     }
 
