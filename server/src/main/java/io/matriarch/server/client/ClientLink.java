@@ -203,7 +203,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (phase == Phase.FRAMES) {
             framesSent++;
             port.countSent();
-            outbox.keepAtMost(port.spareBytes());
+            if (!outbox.isTouched()) {
+                outbox.keepAtMost(port.spareBytes());
+            }
             outbox.append(scratch);
         }
     }
@@ -218,7 +220,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private RequestTimes times() {
-        times = times == null ? new RequestTimes(port.metrics(), sessionId != 0 || framesReceived > 1) : times;
+        // Assigning the same reference again would still run the collector's write barrier.
+        if (times == null) {
+            times = new RequestTimes(port.metrics(), sessionId != 0 || framesReceived > 1);
+        }
         return times;
     }
 

@@ -47,6 +47,7 @@ public final class Outbox {
     private int length;
     private boolean isInUse;
     private boolean isTouched;
+    private boolean hasSentChunk;
 
     private long appendedBytes;
     private long mostTakenBytes;
@@ -73,6 +74,11 @@ public final class Outbox {
     /** Whether this is a client's outbox, whose output can wait for a later turn. */
     public boolean isPaced() {
         return nextTurn != null;
+    }
+
+    /** Whether output has been appended since the last {@link #flush}. */
+    public boolean isTouched() {
+        return isTouched;
     }
 
     /** Appends the contents of {@code writer}, which the caller can then reuse. */
@@ -112,13 +118,27 @@ public final class Outbox {
             if (isPaced()) {
                 queueGathered(0);
             } else {
-                handOver(0);
+                sendChunk();
             }
         }
         int needed = length + count;
         if (needed > gathered.length) {
             gathered =
                     Arrays.copyOf(gathered, Math.max(MIN_BYTES, Math.max(needed, Math.min(2 * length, chunkBytes()))));
+        }
+    }
+
+    /**
+     * Writes the first full chunk of a batch directly, so that its array can be reused. Later chunks are queued, because senders end their
+     * turn only when there is a backlog.
+     */
+    private void sendChunk() {
+        int sent = hasSentChunk ? 0 : conduit.writeNow(gathered, length);
+        hasSentChunk = true;
+        if (sent == length) {
+            length = 0;
+        } else {
+            handOver(sent);
         }
     }
 
@@ -178,6 +198,7 @@ public final class Outbox {
     /** Passes the buffered output to the socket. Paced output continues in later turns. A failure closes the connection. */
     public void flush() {
         isTouched = false;
+        hasSentChunk = false;
         isInUse |= length > 0;
         int sent = paced == null && length > 0 ? conduit.writeNow(gathered, length) : 0;
         if (paced == null && sent == length) {

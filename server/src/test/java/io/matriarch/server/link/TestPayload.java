@@ -17,7 +17,8 @@ final class TestPayload {
     static void send(Outbox outbox) {
         for (int i = 0; i < COUNT; i++) {
             outbox.append(ByteBuffer.allocate(Integer.BYTES).putInt(i).array(), 0, Integer.BYTES);
-            if (i % BATCH == BATCH - 1) {
+            // Every other flush follows three batches, which exceed two chunks of the outbox.
+            if (i % BATCH == BATCH - 1 && i / BATCH % 4 >= 2) {
                 outbox.flush();
             }
         }

@@ -257,8 +257,9 @@ final class CoreLoop implements EventQueue {
             isRefilling = event instanceof Event.LinkWritable;
             TxnHeader largeBefore = stepped.tree().lastLargeTransaction();
             performing.before(now, event);
-            for (Effect effect : stepped.step(now, event)) {
-                effect.performOn(performing);
+            List<Effect> effects = stepped.step(now, event);
+            for (int i = 0; i < effects.size(); i++) {
+                effects.get(i).performOn(performing);
             }
             isRefilling = false;
             now = after(now);
