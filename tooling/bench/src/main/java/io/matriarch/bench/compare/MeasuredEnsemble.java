@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Three running servers of one build, and their clients. */
 final class MeasuredEnsemble implements AutoCloseable {
@@ -23,13 +24,15 @@ final class MeasuredEnsemble implements AutoCloseable {
     private static final int PROBES_PER_SERVER = 2;
 
     private final EnsembleProcess ensemble;
-    private final LoadClient client;
     private final int window;
+
+    /** Connects with the first burst. It sends no pings, so its sessions could expire while the other build starts. */
+    private @Nullable LoadClient client;
 
     /** A short load, from its first request to its last response. */
     record Burst(long requests, long elapsedNanos) {}
 
-    MeasuredEnsemble(Build build, Path directory, int window) throws IOException {
+    MeasuredEnsemble(Build build, Path directory, int window) {
         this.window = window;
         ensemble = EnsembleProcess.start(
                 EnsembleOptions.of(directory, Flavor.MATRIARCH, SERVERS)
@@ -37,18 +40,15 @@ final class MeasuredEnsemble implements AutoCloseable {
                         .withHeapMegabytes(HEAP_MEGABYTES)
                         .withJvmFlag(CpuTime.JVM_FLAG),
                 TIMEOUT);
-        try {
-            client = new LoadClient(
-                    ensemble.clientAddresses(), CONNECTIONS_PER_SERVER, ZNODES_PER_CONNECTION, PAYLOAD_BYTES);
-        } catch (IOException e) {
-            ensemble.close();
-            throw ensemble.withLogTails(e);
-        }
     }
 
     Burst burst(ComparedLoad load, Duration duration) throws IOException {
-        long startNanos = System.nanoTime();
         try {
+            if (client == null) {
+                client = new LoadClient(
+                        ensemble.clientAddresses(), CONNECTIONS_PER_SERVER, ZNODES_PER_CONNECTION, PAYLOAD_BYTES);
+            }
+            long startNanos = System.nanoTime();
             long requests = client.burst(new Load(load.kind, window), duration);
             return new Burst(requests, System.nanoTime() - startNanos);
         } catch (IOException e) {
@@ -86,6 +86,8 @@ final class MeasuredEnsemble implements AutoCloseable {
     @Override
     public void close() throws IOException {
         ensemble.close();
-        client.close();
+        if (client != null) {
+            client.close();
+        }
     }
 }
