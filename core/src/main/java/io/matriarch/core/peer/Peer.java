@@ -28,6 +28,7 @@ import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.client.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -134,6 +135,21 @@ public final class Peer {
             roles.start();
         }
         event.deliverTo(dispatch);
+        if (!isLocalAnswer(event)) {
+            finishStep();
+        }
+        return effectsView;
+    }
+
+    /** Whether the step has only answered a read. That changes neither the history nor the role, and most steps are of this kind. */
+    private boolean isLocalAnswer(Event event) {
+        return event instanceof Event.ClientFrame
+                && effects.size() == 1
+                && effects.get(0) instanceof Effect.SendReply sent
+                && sent.reply().err() == ErrorCode.OK;
+    }
+
+    private void finishStep() {
         if (!isHalted && history.damage() != null && roles.role() instanceof Looking) {
             String hopeless = integrity.repair().timePassed(zab.now());
             if (hopeless != null) {
@@ -165,7 +181,6 @@ public final class Peer {
         history.memory().ledger().tick(zab.now());
         history.memory().check(history.tree().heapBytes(), out);
         checkInvariants();
-        return effectsView;
     }
 
     /** The time, on the {@link Now#nanos} clock, at which the host must next deliver TimePassed. */
