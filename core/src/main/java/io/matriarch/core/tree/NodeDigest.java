@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeDigest {
     private static final String RESERVED_PREFIX = DataTree.ZOOKEEPER + "/";
-    private static final int MAX_GATHERED_BYTES = 2048;
+    private static final int MAX_GATHERED_BYTES = 512;
 
     private final CRC32 crc = new CRC32();
     /** Buffers input for the checksum, because each update call costs as much as several hundred bytes of input. */

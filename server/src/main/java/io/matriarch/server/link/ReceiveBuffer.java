@@ -10,7 +10,9 @@ import java.util.Arrays;
  * is empty.
  */
 public final class ReceiveBuffer {
-    private static final int KEPT_BYTES = 64 * 1024;
+    /** One full read of 64 KB, and the incomplete packet before it. */
+    private static final int KEPT_BYTES = 80 * 1024;
+
     private static final byte[] NONE = new byte[0];
 
     private byte[] array = NONE;

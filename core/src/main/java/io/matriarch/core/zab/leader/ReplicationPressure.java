@@ -5,8 +5,8 @@ import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Zxid;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Measures the memory that lagging followers, synchronizing members and snapshots hold. A stalled server does not count (ZAB-R36). */
 final class ReplicationPressure {
@@ -17,11 +17,13 @@ final class ReplicationPressure {
     private final ZabContext zab;
     private final LearnerLinks links;
     private final ReplicationMemory buffers;
-    /** Samples of {@code History.appendedHeapBytes()} by the last logged zxid. */
-    private final TreeMap<Zxid, Long> positions = new TreeMap<>();
+    /** Samples of {@code History.appendedHeapBytes()} with the last logged zxid, oldest first. */
+    private final List<Position> positions = new ArrayList<>();
 
     private long sampledBytes;
     private Pressure ofOwnSnapshot = Pressure.NONE;
+
+    private record Position(Zxid zxid, long bytes) {}
 
     ReplicationPressure(ZabContext zab, LearnerLinks links) {
         this.zab = zab;
@@ -87,15 +89,19 @@ final class ReplicationPressure {
         if (!zab.history().lastLogged().isAfter(zxid)) {
             return 0;
         }
-        Map.Entry<Zxid, Long> before = positions.floorEntry(zxid);
-        return zab.history().appendedHeapBytes() - (before == null ? positions.firstEntry() : before).getValue();
+        // A healthy learner is within the last few samples.
+        int before = positions.size() - 1;
+        while (before > 0 && positions.get(before).zxid().isAfter(zxid)) {
+            before--;
+        }
+        return zab.history().appendedHeapBytes() - positions.get(before).bytes();
     }
 
     private void sample() {
         sampledBytes = zab.history().appendedHeapBytes();
-        positions.put(zab.history().lastLogged(), sampledBytes);
+        positions.add(new Position(zab.history().lastLogged(), sampledBytes));
         if (positions.size() > 4 * STEPS) {
-            positions.pollFirstEntry();
+            positions.remove(0);
         }
     }
 }

@@ -104,7 +104,8 @@ public final class RecentCommits {
     }
 
     private void trim() {
-        while (isOverfull()) {
+        long limitBytes = limit.bytes(pins > 0);
+        while (isOverfull(limitBytes)) {
             LogEntry oldest = entries.removeFirst();
             sizeBytes -= oldest.payload().length();
             heapBytes -= heapBytesOf(oldest);
@@ -112,9 +113,8 @@ public final class RecentCommits {
         }
     }
 
-    private boolean isOverfull() {
-        return heapBytes > limit.bytes(pins > 0)
-                || (pins == 0 && (entries.size() > maxEntries || sizeBytes > MAX_BYTES));
+    private boolean isOverfull(long limitBytes) {
+        return heapBytes > limitBytes || (pins == 0 && (entries.size() > maxEntries || sizeBytes > MAX_BYTES));
     }
 
     private static long heapBytesOf(LogEntry entry) {
