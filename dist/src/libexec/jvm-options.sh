@@ -159,13 +159,12 @@ set_server_options() {
     options="$options -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2500 -XX:Tier4CompileThreshold=60000"
     # A large multi or closeSession runs its loops only once, so they must be compiled while they run.
     options="$options -XX:Tier3BackEdgeThreshold=2000 -XX:Tier4BackEdgeThreshold=100000"
-    options="$options -XX:FreqInlineSize=80 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:CompileCommand=quiet"
+    options="$options -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000 -XX:CompileCommand=quiet"
     for later in 'java.lang.*::*,32.0' 'jdk.*::*,32.0' 'sun.invoke.*::*,32.0' 'java.util.*::*,8.0'; do
         options="$options -XX:CompileCommand=CompileThresholdScaling,$later"
     done
     if [ "$major" -lt 25 ]; then
         options="$options -XX:+UnlockDiagnosticVMOptions -XX:TypeProfileLevel=0"
-        options="$options -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls"
     fi
     # Huge pages are freed faster. Request them only in madvise mode: "never" causes a JVM warning, and "always" needs no flag.
     { read -r huge_pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || huge_pages=
