@@ -6,18 +6,14 @@ import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
-import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,8 +26,9 @@ class DiallerTest {
     private final Map<String, InetAddress> meanings = new ConcurrentHashMap<>();
     private final CountDownLatch slowNameServer = new CountDownLatch(1);
     private final NameLookup names = new NameLookup(transport.loop(), this::lookUp);
-    private final List<SocketChannel> waiting = new ArrayList<>();
-    private final Dialler dialler = new Dialler(transport, names, 2000);
+
+    /** A test times out before an attempt does, so it fails if it waits for a silent address. */
+    private final Dialler dialler = new Dialler(transport, names, 60_000);
 
     private InetAddress lookUp(String host) throws UnknownHostException {
         if (host.startsWith("slow")) {
@@ -49,10 +46,7 @@ class DiallerTest {
     }
 
     @AfterEach
-    void shutDown() throws IOException {
-        for (SocketChannel channel : waiting) {
-            channel.close();
-        }
+    void shutDown() {
         slowNameServer.countDown();
         names.shutDown();
         transport.shutDown();
@@ -62,15 +56,11 @@ class DiallerTest {
     @Test
     @EnabledIf(Loopback.HAS_SEVERAL_ADDRESSES)
     void t5AddressThatDropsPacketsDoesNotDelayTheNextOne() throws Exception {
-        try (ServerSocket full = fullBacklog();
+        try (SilentPort full = new SilentPort();
                 ServerSocket good = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
-            long began = System.nanoTime();
-            Object result = dial(
-                            new HostPort("127.0.0.1", full.getLocalPort()),
-                            new HostPort("127.0.0.2", good.getLocalPort()))
+            Object result = dial(new HostPort("127.0.0.1", full.port()), new HostPort("127.0.0.2", good.getLocalPort()))
                     .get();
             assertThat(result).isEqualTo(new HostPort("127.0.0.2", good.getLocalPort()));
-            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began)).isLessThan(1500);
         }
     }
 
@@ -118,25 +108,13 @@ class DiallerTest {
 
     @Test
     void dialThatIsGivenUpReportsNothing() throws Exception {
-        try (ServerSocket full = fullBacklog()) {
+        try (SilentPort full = new SilentPort()) {
             CompletableFuture<Object> outcome = new CompletableFuture<>();
-            onLoop(() -> dialler.dial(List.of(new HostPort("127.0.0.1", full.getLocalPort())), completing(outcome))
+            onLoop(() -> dialler.dial(List.of(new HostPort("127.0.0.1", full.port())), completing(outcome))
                     .cancel());
             assertThat(dial(new HostPort("no.example", 1)).get().toString()).contains("not known");
             assertThat(outcome).isNotDone();
         }
-    }
-
-    /** A listener whose queue is full: the system drops further SYN packets. */
-    private ServerSocket fullBacklog() throws IOException {
-        ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        for (int i = 0; i < 4; i++) {
-            SocketChannel channel = SocketChannel.open();
-            channel.configureBlocking(false);
-            channel.connect(full.getLocalSocketAddress());
-            waiting.add(channel);
-        }
-        return full;
     }
 
     private CompletableFuture<Object> dial(HostPort... addresses) {

@@ -14,6 +14,7 @@ import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
 import io.matriarch.server.link.RecordedEvents;
+import io.matriarch.server.link.SilentPort;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -261,19 +262,21 @@ class QuorumPortTest {
     @Test
     void secondAddressIsTakenWhenTheFirstDropsPacketsOrRefuses() throws Exception {
         onLoop(quorum::listen);
-        for (String first : List.of("192.0.2.1", "127.0.0.2")) {
-            MemberConfig leader = new MemberConfig(
-                    new ServerId(2),
-                    List.of(
-                            new MemberAddress(first, own.quorumPort(), 2),
-                            new MemberAddress("127.0.0.1", own.quorumPort(), 2)),
-                    true,
-                    null);
-            onLoop(() -> book.replace(List.of(own, leader), List.of()));
-            LinkId link = new LinkId(first.equals("192.0.2.1") ? -1 : -2);
-            onLoop(() -> quorum.connect(link, leader.sid()));
-            List<Event> both = List.of(events.next(Event.class), events.next(Event.class));
-            assertThat(both).contains(new Event.LeaderLinkUp(link));
+        try (SilentPort silent = new SilentPort()) {
+            for (int firstPort : List.of(silent.port(), FreePorts.next())) {
+                MemberConfig leader = new MemberConfig(
+                        new ServerId(2),
+                        List.of(
+                                new MemberAddress("127.0.0.1", firstPort, 2),
+                                new MemberAddress("127.0.0.1", own.quorumPort(), 3)),
+                        true,
+                        null);
+                onLoop(() -> book.replace(List.of(own, leader), List.of()));
+                LinkId link = new LinkId(-firstPort);
+                onLoop(() -> quorum.connect(link, leader.sid()));
+                List<Event> both = List.of(events.next(Event.class), events.next(Event.class));
+                assertThat(both).contains(new Event.LeaderLinkUp(link));
+            }
         }
     }
 
