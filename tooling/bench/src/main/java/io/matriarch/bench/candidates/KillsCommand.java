@@ -140,16 +140,18 @@ public final class KillsCommand implements Callable<Integer> {
                 slow.add(new ProcessFailoverBenchmark("etcdctl elect", own.elect()));
             }
             List<CompletableFuture<Void>> measured = slow.stream()
-                    .map(benchmark -> CompletableFuture.runAsync(() -> {
-                        String label = benchmark.label().startsWith("etcd") ? "etcd" : flavor.label();
-                        try {
-                            measureAndPrint(out, label, benchmark, others);
-                        } catch (IOException e) {
-                            out.println(e.getMessage());
-                        } catch (InterruptedException e) {
-                            Thread.currentThread().interrupt();
-                        }
-                    }))
+                    .map(benchmark -> CompletableFuture.runAsync(
+                            () -> {
+                                String label = benchmark.label().startsWith("etcd") ? "etcd" : flavor.label();
+                                try {
+                                    measureAndPrint(out, label, benchmark, others);
+                                } catch (IOException e) {
+                                    out.println(e.getMessage());
+                                } catch (InterruptedException e) {
+                                    Thread.currentThread().interrupt();
+                                }
+                            },
+                            task -> new Thread(task, benchmark.label()).start()))
                     .toList();
             CompletableFuture.allOf(measured.toArray(CompletableFuture<?>[]::new))
                     .join();
