@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs the linter and the type checker of one language on its example: lint.sh python|go|node
-# For Python, it also lints the Helm chart's tests.
+# For Python, it also checks the release command and the Helm chart's tests.
 # Installs the checkers into target/lint. Exits with 77 if the language is missing or a checker cannot be installed.
 set -eu
 
@@ -18,8 +18,10 @@ case ${1:-} in
                 skip "cannot install ruff and mypy from conda-forge; install micromamba"
         fi
         "$tools/python/bin/ruff" check --no-cache --select E,F,W,I,B "$examples/python"
-        (cd "$examples/../dist/kubernetes/src/trial" && "$tools/python/bin/ruff" check --no-cache --select E,F,W,I,B --line-length 140)
-        "$tools/python/bin/mypy" --strict --cache-dir "$tools/mypy" "$examples/python"
+        for directory in dist/kubernetes/src/trial tooling/publish/release tooling/publish/trial; do
+            (cd "$examples/../$directory" && "$tools/python/bin/ruff" check --no-cache --select E,F,W,I,B --line-length 140)
+        done
+        "$tools/python/bin/mypy" --strict --cache-dir "$tools/mypy" "$examples/python" "$examples/../tooling/publish/release"
         ;;
     go)
         command -v go > /dev/null || skip "install Go 1.19 or later"

@@ -7,11 +7,12 @@ import shutil
 import signal
 import sys
 from pathlib import Path
+from typing import BinaryIO
 
 import verification
 from build import build, export
 from destinations import open_destination
-from inputs import read_inputs
+from inputs import Inputs, read_inputs
 from signing import SigningKey
 from staging import stage, write_central_bundle
 from system import ROOT, ReleaseError, UsageError, write_atomically
@@ -31,7 +32,7 @@ Exits with 0 on success, 1 if a step failed, and 2 for invalid arguments.
 See docs/releasing.md."""
 
 
-def parse_options():
+def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="bin/release", description=__doc__, epilog=FOOTER, formatter_class=argparse.RawDescriptionHelpFormatter, allow_abbrev=False
     )
@@ -49,7 +50,7 @@ def parse_options():
     return parser.parse_args()
 
 
-def release(options, secrets):
+def release(options: argparse.Namespace, secrets: dict[str, str]) -> None:
     for program in ["git", "tar", "mvn"] + ([] if options.unsigned else ["gpg"]):
         if not shutil.which(program):
             raise UsageError(f"No {program} in PATH. Install it.")
@@ -83,7 +84,7 @@ def release(options, secrets):
     print("The upload is complete." if repository or downloads else "Nothing was uploaded.")
 
 
-def create(inputs, output, lock):
+def create(inputs: Inputs, output: Path, lock: BinaryIO) -> None:
     """Creates the output directory by renaming, so that it exists only after a complete and checked build."""
     work, log = Path(f"{output}.partial"), Path(f"{output}.log")
     if work.exists():
@@ -97,7 +98,7 @@ def create(inputs, output, lock):
     shutil.rmtree(work)
 
 
-def sign(key, output, files):
+def sign(key: SigningKey, output: Path, files: list[Path]) -> None:
     unsigned = [file for file in files if not Path(f"{file}.asc").exists()]
     # Existing signatures come first, so that nothing is signed in a directory that changed after an earlier attempt.
     verification.check_signatures(key, output, [file for file in files if file not in unsigned])
@@ -108,7 +109,7 @@ def sign(key, output, files):
     write_central_bundle(output)
 
 
-def main():
+def main() -> int:
     # Maven and its plugins must not inherit the secrets.
     secrets = {name: os.environ.pop(name, "") for name in SECRETS}
     # Jars record the modes of their files.

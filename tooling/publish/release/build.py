@@ -4,27 +4,29 @@ import os
 import re
 import subprocess
 from email.utils import format_datetime
+from pathlib import Path
+from typing import BinaryIO
 from xml.etree import ElementTree
 
-from inputs import MAINTAINER
+from inputs import MAINTAINER, Inputs
 from system import ReleaseError, files_in, git, run
 
 CHART = "dist/kubernetes/matriarch"
 
 
-def export(inputs, source):
+def export(inputs: Inputs, source: Path) -> None:
     """Writes the commit's files to a new directory, with the release's version and metadata."""
     source.mkdir(parents=True)
     archive = source.with_suffix(".tar")
     git("-c", "core.autocrlf=false", "-c", "tar.umask=022", "archive", "--output", archive, inputs.commit)
     run("tar", "-xf", archive, "-C", source)
-    snapshot = ElementTree.parse(source / "pom.xml").findtext("{*}version")
+    snapshot = ElementTree.parse(source / "pom.xml").findtext("{*}version", "")
     if not snapshot.endswith("-SNAPSHOT"):
         raise ReleaseError(f"pom.xml has the version {snapshot}. Commit only snapshot versions; the release sets its own.")
     for file in files_in(source).values():
         if file.name == "pom.xml" or file.suffix == ".md":
             file.write_bytes(file.read_bytes().replace(snapshot.encode(), inputs.version.encode()))
-    name, email = MAINTAINER.fullmatch(inputs.maintainer).groups()
+    name, email = MAINTAINER.findall(inputs.maintainer)[0]
     properties = {
         "project.build.outputTimestamp": inputs.timestamp,
         "matriarch.url": inputs.url,
@@ -46,14 +48,14 @@ def export(inputs, source):
     replace(debian / "files/changelog", "^ -- .*", f" -- {inputs.maintainer}  {format_datetime(inputs.time)}")
 
 
-def replace(file, pattern, replacement):
+def replace(file: Path, pattern: str, replacement: str) -> None:
     text, count = re.subn(pattern, lambda _: replacement, file.read_text("utf-8"), flags=re.MULTILINE)
     if count != 1:
         raise ReleaseError(f"Expected one match of '{pattern}' in {file}, found {count}. Update {__file__}.")
     file.write_text(text, "utf-8")
 
 
-def build(source, log, lock):
+def build(source: Path, log: Path, lock: BinaryIO) -> list[str]:
     """Builds the export without installing anything into the local Maven repository, and returns the tools' versions."""
     command = ["mvn", "verify", "--show-version", "--strict-checksums", "-Ppublish", "-Dstyle.color=never"]
     command += ["-DskipTests", "-Dmaven.test.skip=true", "-Dmatriarch.quick", "-Dharness.skipZooKeeper=true"]
@@ -64,7 +66,7 @@ def build(source, log, lock):
         command, cwd=source, env=environment, pass_fds=[lock.fileno()], stdout=subprocess.PIPE, stderr=subprocess.STDOUT
     ) as maven:
         try:
-            for line in maven.stdout:
+            for line in maven.stdout or ():
                 stream.write(line)
                 if re.search(rb"Building Matriarch|\[ERROR] \S", line):
                     print("  " + line.decode(errors="replace").removeprefix("[INFO] ").rstrip())

@@ -1,5 +1,6 @@
 """The values that determine a release's contents, and their validation."""
 
+import argparse
 import re
 from dataclasses import dataclass
 from datetime import datetime, timezone
@@ -27,11 +28,11 @@ class Inputs:
     trial: bool
 
     @property
-    def time(self):
+    def time(self) -> datetime:
         return datetime.strptime(self.timestamp, "%Y-%m-%dT%H:%M:%S%z")
 
 
-def read_inputs(options, key_owner):
+def read_inputs(options: argparse.Namespace, key_owner: str) -> Inputs:
     """Combines the command line with the checked-out commit."""
     if not VERSION.fullmatch(options.version):
         raise UsageError(f"Invalid version '{options.version}': expected a release version, such as 1.2.0 or 1.2.0-rc.1.")
@@ -55,7 +56,7 @@ def read_inputs(options, key_owner):
     return Inputs(options.version, commit, timestamp, url, source_url, maintainer, options.trial)
 
 
-def check_url(name, url, trial):
+def check_url(name: str, url: str, trial: bool) -> None:
     match = URL.fullmatch(url)
     if not match:
         # The message omits the value, because a Git URL can contain a token.
@@ -64,12 +65,12 @@ def check_url(name, url, trial):
         check_public(name, url, match[1])
 
 
-def check_public(name, address, host):
+def check_public(name: str, address: str, host: str) -> None:
     if NON_PUBLIC_HOST.search(host.lower().rstrip(".")) or PLACEHOLDER.search(address.lower()):
         raise UsageError(f"{name} is a placeholder or not public: '{address}'. Pass the real address, or --trial for a local test.")
 
 
-def check_changelog(version):
+def check_changelog(version: str) -> None:
     """The tarball contains the changelog, which must not call a final version unreleased."""
     heading = rf"(?mi)^## {re.escape(version)}(?!.*unreleased)( |$)"
     if "-" not in version and not re.search(heading, git("show", "HEAD:CHANGELOG.md")):

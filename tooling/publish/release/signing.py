@@ -9,7 +9,7 @@ from system import ReleaseError, UsageError, run
 class SigningKey:
     """A secret key in the user's keyring. Without a passphrase, gpg-agent unlocks it."""
 
-    def __init__(self, name, passphrase):
+    def __init__(self, name: str, passphrase: str) -> None:
         try:
             listing = run("gpg", "--batch", "--with-colons", "--list-secret-keys", "--", name)
         except ReleaseError as error:
@@ -21,7 +21,7 @@ class SigningKey:
         self.owner = next(record[9] for record in records if record[0] == "uid")
         self._passphrase = passphrase
 
-    def check_usable(self):
+    def check_usable(self) -> None:
         """Reports an expired key or a wrong passphrase before the build instead of after it."""
         with tempfile.NamedTemporaryFile() as empty:
             try:
@@ -30,13 +30,13 @@ class SigningKey:
                 advice = "Unlock it in gpg-agent, or set RELEASE_GPG_PASSPHRASE."
                 raise UsageError(f"Cannot sign with the key {self.fingerprint}. {advice} {error}") from None
 
-    def sign(self, file):
+    def sign(self, file: Path) -> bytes:
         command = ["gpg", "--batch", "--local-user", self.fingerprint, "--digest-algo", "SHA512", "--armor", "--output", "-"]
         if self._passphrase:
             command += ["--pinentry-mode", "loopback", "--passphrase-fd", "0"]
         return run(*command, "--detach-sign", file, stdin=self._passphrase.encode()).encode() + b"\n"
 
-    def has_signed(self, file, signature):
+    def has_signed(self, file: Path, signature: bytes) -> bool:
         """Returns whether the signature is valid and from this key. Any other key in the keyring would satisfy gpg itself."""
         try:
             status = run("gpg", "--batch", "--no-auto-key-retrieve", "--status-fd", "1", "--verify", "-", file, stdin=signature)

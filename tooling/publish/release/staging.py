@@ -4,12 +4,16 @@ import gzip
 import io
 import json
 import tarfile
+from collections.abc import Iterator
 from dataclasses import asdict
+from datetime import datetime
+from pathlib import Path
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
 import sbom
 from build import CHART
+from inputs import Inputs
 from system import digest, files_in, write_atomically
 
 GROUP = "io.matriarch"
@@ -19,7 +23,7 @@ MANIFEST = "downloads/release.json"
 SUMS = "downloads/SHA256SUMS"
 
 
-def stage(inputs, tools, source, output):
+def stage(inputs: Inputs, tools: list[str], source: Path, output: Path) -> None:
     """Writes the unsigned release. SHA256SUMS covers the downloads, and one of those, the manifest, covers the Maven files."""
     version = inputs.version
     maven = dict(maven_files(source, version))
@@ -36,14 +40,14 @@ def stage(inputs, tools, source, output):
     write_atomically(output / SUMS, "".join(f"{digest(data)}  {name}\n" for name, data in sorted(downloads.items())).encode())
 
 
-def with_checksums(files):
+def with_checksums(files: dict[str, bytes]) -> dict[str, bytes]:
     return files | {f"{name}.{kind}": digest(data, kind).encode() for name, data in files.items() for kind in CHECKSUMS}
 
 
-def maven_files(source, version):
+def maven_files(source: Path, version: str) -> Iterator[tuple[str, bytes]]:
     """Yields the repository path and contents of each file of the BOM and of the libraries that it lists."""
     poms = {ElementTree.parse(pom).findtext("{*}artifactId"): pom for pom in source.glob("**/target/flattened-pom.xml")}
-    libraries = [name.text for name in ElementTree.parse(poms[BOM]).iterfind(".//{*}dependency/{*}artifactId")]
+    libraries = [name.text or "" for name in ElementTree.parse(poms[BOM]).iterfind(".//{*}dependency/{*}artifactId")]
     for name in sorted([BOM, *libraries]):
         base = f"{GROUP.replace('.', '/')}/{name}/{version}/{name}-{version}"
         yield f"{base}.pom", poms[name].read_bytes()
@@ -55,7 +59,7 @@ def maven_files(source, version):
                 yield f"{base}-cyclonedx.json", sbom.of_shaded_jar(jar)
 
 
-def chart(directory, time):
+def chart(directory: Path, time: datetime) -> bytes:
     """Packages the chart with fixed times, owners and modes, and without needing Helm."""
     buffer = io.BytesIO()
     with gzip.GzipFile(fileobj=buffer, mode="wb", mtime=0) as compressed, tarfile.open(fileobj=compressed, mode="w") as archive:
@@ -66,7 +70,7 @@ def chart(directory, time):
     return buffer.getvalue()
 
 
-def write_central_bundle(output):
+def write_central_bundle(output: Path) -> None:
     """Writes the signed Maven files as the single archive that Maven Central's portal accepts."""
     buffer = io.BytesIO()
     with ZipFile(buffer, "w") as archive:

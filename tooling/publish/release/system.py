@@ -1,5 +1,7 @@
 """Errors, child processes and file operations that all steps share."""
 
+from __future__ import annotations
+
 import hashlib
 import os
 import subprocess
@@ -20,28 +22,28 @@ class UsageError(ReleaseError):
     exit_code = 2
 
 
-def run(*command, stdin=b"", **options):
+def run(*command: str | Path, stdin: bytes = b"") -> str:
     """Returns the standard output of a command that must succeed."""
-    result = subprocess.run(command, input=stdin, capture_output=True, check=False, **options)
+    result = subprocess.run(command, input=stdin, capture_output=True, check=False)
     if result.returncode != 0:
         raise ReleaseError(f"{command[0]} exited with {result.returncode}: {result.stderr.decode(errors='replace').strip()}")
     return result.stdout.decode(errors="replace").strip()
 
 
-def git(*arguments):
+def git(*arguments: str | Path) -> str:
     return run("git", "-C", ROOT, *arguments)
 
 
-def digest(data, algorithm="sha256"):
+def digest(data: bytes, algorithm: str = "sha256") -> str:
     return hashlib.new(algorithm, data, usedforsecurity=False).hexdigest()
 
 
-def files_in(directory):
+def files_in(directory: Path) -> dict[str, Path]:
     """Returns all files below a directory by their relative names, in sorted order."""
     return {file.relative_to(directory).as_posix(): file for file in sorted(directory.rglob("*")) if file.is_file()}
 
 
-def write_atomically(file, data):
+def write_atomically(file: Path, data: bytes) -> None:
     """Writes a file completely or not at all. The next attempt reuses the temporary file of an interrupted one."""
     file.parent.mkdir(parents=True, exist_ok=True)
     partial = file.with_name(f".{file.name}.partial")

@@ -1,14 +1,19 @@
 """Uploads the files that a destination lacks. Only Maven's lists of versions are ever replaced."""
 
+from __future__ import annotations
+
 import re
 import time
+from pathlib import Path
 from xml.etree import ElementTree
 
+from destinations import Destination
+from signing import SigningKey
 from staging import BOM, GROUP, with_checksums
 from system import ReleaseError, files_in
 
 
-def upload(output, version, key, repository, downloads):
+def upload(output: Path, version: str, key: SigningKey, repository: Destination | None, downloads: Destination | None) -> None:
     """Checks both destinations for conflicts before it writes to either."""
     plans = []
     if downloads:
@@ -29,7 +34,7 @@ def upload(output, version, key, repository, downloads):
             list_version(repository, pom.parents[1].name, version)
 
 
-def missing_files(destination, files, key):
+def missing_files(destination: Destination, files: dict[str, Path], key: SigningKey) -> dict[str, Path]:
     print(f"Comparing with {destination.location}")
     missing = {}
     for name, file in files.items():
@@ -42,17 +47,17 @@ def missing_files(destination, files, key):
     return missing
 
 
-def upload_order(name):
+def upload_order(name: str) -> tuple[bool, bool, str]:
     """Puts the files from which users start last, so that the BOM and SHA256SUMS never refer to a missing file."""
     return f"/{BOM}/" in name, ".pom" in name or "SHA256SUMS" in name, name
 
 
-def list_version(repository, artifact, version):
+def list_version(repository: Destination, artifact: str, version: str) -> None:
     """Adds the version to maven-metadata.xml, which version ranges and update tools read."""
     name = f"{GROUP.replace('.', '/')}/{artifact}/maven-metadata.xml"
-    data = repository.get(name)
+    data = repository.get(name) or b"<metadata/>"
     try:
-        versions = [each.text for each in ElementTree.fromstring(data or "<metadata/>").iterfind(".//{*}versions/{*}version")]
+        versions = [each.text or "" for each in ElementTree.fromstring(data).iterfind(".//{*}versions/{*}version")]
     except ElementTree.ParseError as error:
         raise ReleaseError(f"{repository.location}/{name} is invalid: {error}. Repair it, and run again.") from None
     if version not in versions:
@@ -62,13 +67,13 @@ def list_version(repository, artifact, version):
             repository.put(path, contents)
 
 
-def version_order(version):
+def version_order(version: str) -> tuple[str, bool, str]:
     number, _, qualifier = re.sub(r"\d+", lambda digits: digits[0].zfill(20), version.lower()).partition("-")
     return number, not qualifier, qualifier
 
 
-def metadata(artifact, versions):
-    def add(parent, tag, text=None):
+def metadata(artifact: str, versions: list[str]) -> bytes:
+    def add(parent: ElementTree.Element, tag: str, text: str | None = None) -> ElementTree.Element:
         child = ElementTree.SubElement(parent, tag)
         child.text = text
         return child
@@ -84,4 +89,4 @@ def metadata(artifact, versions):
         add(listed, "version", version)
     add(versioning, "lastUpdated", time.strftime("%Y%m%d%H%M%S", time.gmtime()))
     ElementTree.indent(root)
-    return ElementTree.tostring(root, "UTF-8", xml_declaration=True) + b"\n"
+    return bytes(ElementTree.tostring(root, "UTF-8", xml_declaration=True)) + b"\n"

@@ -7,6 +7,8 @@ from pathlib import Path
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
+from inputs import Inputs
+from signing import SigningKey
 from staging import CHECKSUMS, GROUP, MANIFEST, SUMS
 from system import ReleaseError, digest, files_in, run
 
@@ -16,19 +18,19 @@ CENTRAL_ELEMENTS = (
 ).split()
 
 
-def unusable(output, problem):
+def unusable(output: Path, problem: str) -> ReleaseError:
     return ReleaseError(f"{problem}. Move {output} away to build again, or pass another --output.")
 
 
-def check_checksums(inputs, output):
+def check_checksums(inputs: Inputs, output: Path) -> list[Path]:
     """Checks that the directory holds exactly the unchanged files of this release, and returns those that need a signature."""
 
-    def read(name):
+    def read(name: str) -> bytes:
         if not (output / name).is_file():
             raise unusable(output, f"{name} is missing")
         return (output / name).read_bytes()
 
-    def check(name, checksum, source, kind="sha256"):
+    def check(name: str, checksum: str, source: str, kind: str = "sha256") -> str:
         if digest(read(name), kind) != checksum:
             raise unusable(output, f"{name} does not match its checksum in {source}")
         return name
@@ -52,13 +54,13 @@ def check_checksums(inputs, output):
     return [output / name for name in names]
 
 
-def check_signatures(key, output, files):
+def check_signatures(key: SigningKey, output: Path, files: list[Path]) -> None:
     for file in files:
         if not key.has_signed(file, Path(f"{file}.asc").read_bytes()):
             raise unusable(output, f"{file.name}.asc is not a valid signature by the key {key.fingerprint}")
 
 
-def check_contents(inputs, output):
+def check_contents(inputs: Inputs, output: Path) -> None:
     """Checks Maven Central's requirements, and runs the tarball."""
     poms = sorted(output.glob("maven/**/*.pom"))
     for pom in poms:
@@ -75,7 +77,7 @@ def check_contents(inputs, output):
         raise ReleaseError(f"The tarball reports '{reported}' instead of the version {inputs.version}.")
 
 
-def check_pom(file, published):
+def check_pom(file: Path, published: set[tuple[str, str]]) -> None:
     contents = file.read_text("utf-8").replace("${project.version}", file.parent.name)
     pom = ElementTree.fromstring(contents)
     for path in CENTRAL_ELEMENTS:
