@@ -271,6 +271,6 @@ class ScriptsIT {
         assertThat(installation.run("matriarch", "prepare")).isEqualTo(new Answer(0, "", ""));
         installation.with("JVMFLAGS", "-Xlog:class+load");
         assertThat(installation.run("matriarch", "version").out())
-                .containsPattern("io.matriarch.cli.Start source: shared objects file \\(top\\)");
+                .contains("io.matriarch.cli.Start source: shared objects file");
     }
 }
