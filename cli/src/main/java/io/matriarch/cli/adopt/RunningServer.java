@@ -3,23 +3,27 @@ package io.matriarch.cli.adopt;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running ZooKeeper server process, read from /proc.
+ * A running ZooKeeper or Matriarch server process, read from /proc.
  *
  * @param pid the process id
  * @param user the process owner
  * @param options the JVM options
  * @param classPath the jars on the class path
- * @param isOurs whether this is Matriarch, started under ZooKeeper's main class name
+ * @param isOurs whether this is Matriarch
  */
 record RunningServer(long pid, String user, JvmOptions options, List<Path> classPath, boolean isOurs) {
+    private static final String OWN_MAIN = "io.matriarch.cli.Start";
     private static final List<String> MAINS = List.of(
+            OWN_MAIN,
             "org.apache.zookeeper.server.quorum.QuorumPeerMain",
             "org.apache.zookeeper.server.ZooKeeperServerMain",
             "org.apache.zookeeper.server.quorum.QuorumPeer");
@@ -51,7 +55,9 @@ record RunningServer(long pid, String user, JvmOptions options, List<Path> class
                 .mapToInt(words::indexOf)
                 .findFirst()
                 .orElse(-1);
-        if (main < 0 || main + 1 >= words.size() || !isSame(process, words.get(main + 1), zooCfg)) {
+        if (main < 0
+                || configArguments(words.subList(main, words.size()))
+                        .noneMatch(word -> isSame(process, word, zooCfg))) {
             return null;
         }
         JvmOptions options = new JvmOptions();
@@ -73,10 +79,20 @@ record RunningServer(long pid, String user, JvmOptions options, List<Path> class
         return new RunningServer(pid, ownerOf(process), options, classPath, isOurs);
     }
 
+    /** Returns the arguments that may name the configuration. {@code command} starts with the main class. */
+    private static Stream<String> configArguments(List<String> command) {
+        if (!command.get(0).equals(OWN_MAIN)) {
+            return command.stream().skip(1).limit(1);
+        }
+        return command.indexOf("server") == 1 && !command.contains("--check")
+                ? command.stream().skip(2)
+                : Stream.empty();
+    }
+
     private static boolean isSame(Path process, String named, Path zooCfg) {
         try {
             return Files.isSameFile(resolve(process, named), zooCfg);
-        } catch (IOException e) {
+        } catch (IOException | InvalidPathException e) {
             return false;
         }
     }

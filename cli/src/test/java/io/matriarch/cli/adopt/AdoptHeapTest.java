@@ -79,6 +79,18 @@ class AdoptHeapTest {
                 .isEqualTo(own);
     }
 
+    @ParameterizedTest
+    @CsvSource({"server CONF, 48", "server --check CONF, 16", "server CONF --check, 16", "adopt CONF, 16"})
+    void check_usesTheHeapOfARunningMatriarchServer(String command, long megabytes) throws IOException {
+        Files.writeString(root.resolve("java.env"), "JVMFLAGS=-Xmx16m");
+        String line = "java -Xmx48m -cp matriarch.jar io.matriarch.cli.Start " + command;
+        Files.writeString(
+                Files.createDirectories(root.resolve("proc/77")).resolve("cmdline"),
+                line.replace(' ', '\0').replace("CONF", zooCfg.toString()));
+        assertThat(HeapLocator.forCheck(zooCfg, root, List.of(), Map.of()).bytes())
+                .isEqualTo(megabytes << 20);
+    }
+
     @Test
     void fullTree_blocksTheMigration_untilALargerHeapIsPlanned() throws IOException {
         Files.writeString(root.resolve("java.env"), "JVMFLAGS=-Xmx16m");
