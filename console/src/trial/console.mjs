@@ -131,7 +131,7 @@ for (const theme of ['light', 'dark']) {
       const wrong = [...JSON.parse(await evaluate(check(width))), ...complaints, ...texts.flatMap((text) => (text[0] === '!'
         ? (shown.includes(text.slice(1)) ? `shows "${text.slice(1)}"` : []) : (shown.includes(text) ? [] : `lacks "${text}"`)))];
       failures += wrong.length ? 1 : 0;
-      console.log(`${name}: ${wrong.length ? wrong.join('; ') : 'ok'}`);
+      console.log(`${name}: ${wrong.length ? 'FAILED: ' + wrong.join('; ') : 'ok'}`);
     }
   }
 }

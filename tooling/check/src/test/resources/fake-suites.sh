@@ -33,6 +33,11 @@ hang() {
     wait
 }
 
+fail_then_hang() {
+    [ -e "$shared/fixed" ] || echo "FAILED  the first case"
+    hang
+}
+
 leak() {
     setsid sleep 300 &
     echo $! > "$shared/pids"

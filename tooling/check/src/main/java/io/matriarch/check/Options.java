@@ -23,7 +23,7 @@ final class Options {
                               this time, such as 45m or 2h. A started part keeps its limit.
               --install       Install missing system packages with apt-get. Requires root.
               --again         Also run parts that have a result. Failures stay on record.
-              --seed N        The seed (default: that of the part's failure, or a new one).
+              --seed N        The seed (default: a new one, which is kept until the part passes).
               --dir DIR       The directory for results, downloaded tools and the checkout
                               (default: .release-check in the repository).
 

@@ -32,6 +32,11 @@ final class PartRunner {
     private final PrintStream progress;
     private final BooleanSupplier isCanceled;
 
+    /** Runs repeatedly while a part runs, and just before it is stopped. */
+    private interface Poll {
+        void run() throws IOException;
+    }
+
     PartRunner(Options options, Git repository, String commit, PrintStream progress, BooleanSupplier isCanceled) {
         this.options = options;
         this.commit = commit;
@@ -45,7 +50,7 @@ final class PartRunner {
         Path output =
                 Files.createDirectories(options.directory.resolve("prepare").resolve(part.name()));
         checkout.acquire();
-        OptionalInt exitCode = execute(part, "1", output);
+        OptionalInt exitCode = execute(part, "1", output, () -> {});
         checkout.release();
         List<String> gaps = Files.readAllLines(output.resolve(GAPS));
         return gaps.isEmpty() && exitCode.orElse(1) != 0 ? List.of("failed; see " + output.resolve(Attempt.LOG)) : gaps;
@@ -56,14 +61,19 @@ final class PartRunner {
         progress.println(part.name() + ": started, about " + Durations.format(part.estimate()) + "; log: " + log);
         checkout.acquire();
         long startNanos = System.nanoTime();
-        // This record remains if the runner is killed.
+        // This record, or that of the first failure, remains if the runner is killed.
         record(output, Verdict.INTERRUPTED, 0, startNanos, seed);
-        OptionalInt exitCode = execute(part, seed, output);
+        FailureScanner failures = new FailureScanner(part, log);
+        OptionalInt exitCode = execute(part, seed, output, () -> {
+            if (failures.scan()) {
+                record(output, failures.verdict(), 0, startNanos, seed);
+            }
+        });
 
         // The files are moved, so that the next part is not credited with them.
         List<Path> reports = checkout.moveOutput("*-reports/TEST-*.xml", output.resolve("reports"));
         Evidence evidence = part.usesJUnit() ? Evidence.ofReports(reports) : Evidence.ofLog(log, part.evidence());
-        Verdict verdict = judge(part, exitCode, evidence, Files.readAllLines(output.resolve(GAPS)));
+        Verdict verdict = judge(part, exitCode, failures.verdict(), evidence, Files.readAllLines(output.resolve(GAPS)));
         record(output, verdict, evidence.checks, startNanos, seed);
         checkout.moveOutput("*.log", output.resolve("logs"));
         if (verdict.status() == Status.PASSED) {
@@ -78,12 +88,14 @@ final class PartRunner {
                 + (verdict.note().isEmpty() ? "" : ": " + verdict.note()));
     }
 
-    private Verdict judge(Part part, OptionalInt exitCode, Evidence evidence, List<String> gaps) throws IOException {
+    private Verdict judge(Part part, OptionalInt exitCode, Verdict interrupted, Evidence evidence, List<String> gaps)
+            throws IOException {
         if (exitCode.isEmpty()) {
             if (!isCanceled.getAsBoolean()) {
                 return new Verdict(Status.FAILED, "exceeded its limit of " + Durations.format(part.limit()));
             }
-            return evidence.failed.isEmpty() ? Verdict.INTERRUPTED : Verdict.ofFailedTests(evidence);
+            // Later failures do not count, because stopping the processes causes them.
+            return interrupted;
         }
         Verdict verdict = Verdict.ofExit(exitCode.getAsInt(), evidence, gaps);
         List<String> changes = checkout.changes();
@@ -105,7 +117,8 @@ final class PartRunner {
     }
 
     /** Returns the exit code, or empty if the part was stopped. */
-    private OptionalInt execute(Part part, String seed, Path output) throws IOException, InterruptedException {
+    private OptionalInt execute(Part part, String seed, Path output, Poll poll)
+            throws IOException, InterruptedException {
         Duration grace = part.limit().dividedBy(GRACE_DIVISOR);
         PartProcesses processes = new PartProcesses(options.directory);
         long startNanos = System.nanoTime();
@@ -114,7 +127,9 @@ final class PartRunner {
             Duration nextProgress = PROGRESS_INTERVAL;
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 Duration elapsed = since(startNanos);
-                if (isCanceled.getAsBoolean() || elapsed.plus(grace).compareTo(part.limit()) >= 0) {
+                boolean mustStop = isCanceled.getAsBoolean();
+                poll.run();
+                if (mustStop || elapsed.plus(grace).compareTo(part.limit()) >= 0) {
                     progress.println(part.name() + ": stopping its processes");
                     return OptionalInt.empty();
                 }

@@ -68,6 +68,13 @@ public final class ReleaseCheck {
     }
 
     private int perform(Options options, String commit) throws IOException, InterruptedException {
+        if (repository.run("ls-tree", commit, Part.LIST).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Commit " + options.revision + " has no " + Part.LIST + ": choose a later --commit.");
+        }
+        if (Files.exists(options.directory) && !Files.isDirectory(options.directory)) {
+            throw new IllegalArgumentException(options.directory + " is not a directory: choose another --dir.");
+        }
         List<Part> all = Part.parseAll(repository.run("show", commit + ":" + Part.LIST));
         List<Part> selected = options.select(all);
         if (options.action == Options.Action.LIST) {
@@ -141,7 +148,7 @@ public final class ReleaseCheck {
     /** New seeds are above those of {@code mvn verify}, and leave room for counting up in an int. */
     private static String seed(Options options, Optional<Attempt> earlier) {
         return options.seed
-                .or(() -> earlier.filter(attempt -> attempt.status() == Status.FAILED)
+                .or(() -> earlier.filter(attempt -> attempt.status() != Status.PASSED)
                         .map(Attempt::seed))
                 .orElseGet(() -> Integer.toString(new Random().nextInt(1_000_000, 1_000_000_000)));
     }

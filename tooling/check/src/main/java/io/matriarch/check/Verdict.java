@@ -17,7 +17,7 @@ record Verdict(Status status, String note) {
      */
     static Verdict ofExit(int exitCode, Evidence evidence, List<String> gaps) {
         if (!evidence.failed.isEmpty()) {
-            return ofFailedTests(evidence);
+            return new Verdict(Status.FAILED, "failed tests in " + String.join(", ", evidence.failed));
         }
         if (exitCode == EXIT_MISSING && !gaps.isEmpty()) {
             return new Verdict(Status.NOT_RUN, String.join("; ", gaps));
@@ -33,9 +33,5 @@ record Verdict(Status status, String note) {
             return new Verdict(Status.INCOMPLETE, String.join("; ", reasons));
         }
         return evidence.checks == 0 ? new Verdict(Status.FAILED, "no test ran") : new Verdict(Status.PASSED, "");
-    }
-
-    static Verdict ofFailedTests(Evidence evidence) {
-        return new Verdict(Status.FAILED, "failed tests in " + String.join(", ", evidence.failed));
     }
 }

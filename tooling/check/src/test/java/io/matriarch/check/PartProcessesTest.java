@@ -45,7 +45,7 @@ class PartProcessesTest {
     /** Uses SIGTERM, which the JVM handles like Ctrl-C, because a build in the background ignores SIGINT. */
     @Test
     void signalStopsTheLauncherAndAllProcesses_andTheRunResumes() throws Exception {
-        var repository = new FakeRepository(directory, part("a", "hang"), part("b", "pass"));
+        var repository = new FakeRepository(directory, part("a", "hang SEED"), part("b", "pass"));
         Process runner = repository.launcher().start();
         try {
             await().atMost(Duration.ofMinutes(2))
@@ -63,6 +63,26 @@ class PartProcessesTest {
         assertThat(directory.resolve("output")).content().contains("interrupted", "2 not run");
         repository.fix();
         assertThat(repository.run().exitCode()).isZero();
+        assertThat(repository.calls().get(1))
+                .as("the seed")
+                .isEqualTo(repository.calls().get(0));
+    }
+
+    @Test
+    void failureInTheLog_survivesAnInterruption() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "fail_then_hang"));
+        Process runner = repository.launcher().start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
+        } finally {
+            runner.destroy();
+        }
+        runner.waitFor();
+        repository.fix();
+        assertThat(repository.run("--again").row("a"))
+                .startsWith("| a | failed")
+                .contains("the first case");
     }
 
     private static boolean isRunning(String pid) {
