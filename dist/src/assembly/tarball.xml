@@ -14,6 +14,7 @@
       <directory>..</directory><outputDirectory>.</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
       <includes>
         <include>LICENSE</include><include>README.md</include><include>CHANGELOG.md</include><include>docs/**</include><include>conf/zoo.cfg</include>
+        <include>SECURITY.md</include><include>CONTRIBUTING.md</include>
         <include>monitoring/*.yml</include><include>monitoring/*.json</include>
         <include>examples/python/*.py</include><include>examples/go/*.go</include><include>examples/go/go.mod</include>
         <include>examples/node/*.js</include><include>examples/kubernetes/*.yaml</include>

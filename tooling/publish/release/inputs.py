@@ -10,7 +10,7 @@ from system import UsageError, git
 NUMBER = r"(0|[1-9][0-9]*)"
 VERSION = re.compile(rf"{NUMBER}\.{NUMBER}\.{NUMBER}(?:-(alpha|beta|rc)\.{NUMBER})?")
 URL = re.compile(r"https://([\w.-]+)(:\d+)?(/[\w.~%+/-]*)?", re.ASCII)
-MAINTAINER = re.compile(r"(\w[\w .'()-]*) <([\w.+-]+@[\w.-]+)>")
+MAINTAINER = re.compile(r"(\w[\w .,'()-]*) <([\w.+-]+@[\w.-]+)>")
 NON_PUBLIC_HOST = re.compile(r"^[^.]*$|(^|\.)(example\.\w+|example|test|invalid|localhost|localdomain|local|internal|lan|arpa|\d+)$")
 PLACEHOLDER = re.compile(r"[/@](example|todo|tbd|changeme|placeholder|owner|user(name)?|(your|my)[-_]?(org|name|domain|company))([/.]|$)")
 
@@ -44,7 +44,7 @@ def read_inputs(options: argparse.Namespace, key_owner: str) -> Inputs:
     maintainer = options.maintainer or key_owner
     contact = MAINTAINER.fullmatch(maintainer)
     if not contact:
-        raise UsageError(f"Invalid maintainer '{maintainer}': pass --maintainer 'NAME <EMAIL>'.")
+        raise UsageError(f"Invalid maintainer '{maintainer}': pass --maintainer 'NAME <EMAIL>', with no symbols in NAME except .,'()-")
     if not options.trial:
         check_public("--maintainer", contact[2], contact[2].split("@")[1])
         check_changelog(options.version)
@@ -71,7 +71,9 @@ def check_public(name: str, address: str, host: str) -> None:
 
 
 def check_changelog(version: str) -> None:
-    """The tarball contains the changelog, which must not call a final version unreleased."""
+    """The tarball contains the changelog and the README, which must not call a final version unreleased."""
     heading = rf"(?mi)^## {re.escape(version)}(?!.*unreleased)( |$)"
     if "-" not in version and not re.search(heading, git("show", "HEAD:CHANGELOG.md")):
         raise UsageError(f"CHANGELOG.md does not list {version} as released. Commit a heading '## {version} (DATE)'.")
+    if "-" not in version and f"Version {version} is not released" in git("show", "HEAD:README.md"):
+        raise UsageError(f"README.md says that {version} is not released. Update its status, and commit it.")
