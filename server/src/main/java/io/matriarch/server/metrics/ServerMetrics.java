@@ -67,7 +67,7 @@ public final class ServerMetrics {
                     "max_file_descriptor_count", "limit on open file descriptors (ulimit -n)", files.most()::getAsLong);
         }
         loop.scheduleWithFixedDelay(registry::nextPeriod, PERIOD_MINUTES, PERIOD_MINUTES, TimeUnit.MINUTES);
-        measurePauses(loop);
+        measurePauses(loop, pauses);
     }
 
     /** Returns the registry in which components declare their metrics. */
@@ -113,13 +113,13 @@ public final class ServerMetrics {
     }
 
     /** Measures pauses from garbage collection or CPU starvation by how late a sleep ends. Runs on the JDK's otherwise idle timer thread. */
-    private void measurePauses(EventLoop loop) {
+    private static void measurePauses(EventLoop loop, Latency pauses) {
         long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_PROBE_MILLIS);
         CompletableFuture.delayedExecutor(PAUSE_PROBE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
                     pauses.addNanos(System.nanoTime() - dueNanos);
                     if (!loop.isShuttingDown()) {
-                        measurePauses(loop);
+                        measurePauses(loop, pauses);
                     }
                 });
     }

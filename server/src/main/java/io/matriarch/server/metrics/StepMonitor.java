@@ -5,8 +5,10 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.Internal;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -34,7 +36,7 @@ public final class StepMonitor {
 
     private final Tally slowSteps;
     private final Consumer<TraceEvent> log;
-    private volatile LongSupplier cpuClock;
+    private final LongSupplier cpuClock;
     private volatile Longest longest;
     private long cpuNanos = UNKNOWN;
     private long cpuSampledNanos;
@@ -76,15 +78,17 @@ public final class StepMonitor {
 
     /** Creates a monitor with the system's clocks. It logs nothing in its first seconds, when steps are slow because they load classes. */
     public static StepMonitor start(Metrics metrics, Consumer<TraceEvent> log) {
-        StepMonitor monitor = new StepMonitor(metrics, log, System::nanoTime, () -> UNKNOWN);
+        // The timer must not refer to the monitor, through which it would retain the tree of a stopped server.
+        AtomicReference<LongSupplier> cpuClock = new AtomicReference<>(() -> UNKNOWN);
         CompletableFuture.delayedExecutor(CPU_CLOCK_DELAY_SECONDS, TimeUnit.SECONDS, BlockingWork.WRITER)
                 .execute(() -> {
                     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
                     if (threads.isCurrentThreadCpuTimeSupported()) {
-                        monitor.cpuClock = threads::getCurrentThreadCpuTime;
+                        cpuClock.set(threads::getCurrentThreadCpuTime);
                     }
                 });
-        return monitor;
+        return new StepMonitor(metrics, log, System::nanoTime, () -> Objects.requireNonNull(cpuClock.get())
+                .getAsLong());
     }
 
     /** Must be called before each step. */

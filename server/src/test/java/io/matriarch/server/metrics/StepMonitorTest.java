@@ -3,6 +3,7 @@ package io.matriarch.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,13 @@ class StepMonitorTest {
                 .findAny()
                 .orElseThrow();
         return ((Family.Amount) family.samples().get(0).value()).number().doubleValue();
+    }
+
+    @Test
+    void startupTimer_doesNotKeepAStoppedServerInMemory() {
+        var monitor = new WeakReference<>(StepMonitor.start(new Metrics(), event -> {}));
+        System.gc();
+        assertThat(monitor.get()).isNull();
     }
 
     @Test
