@@ -162,7 +162,12 @@ public final class HeapLedger {
 
     /** The most that one response may currently take, apart from the data that it shares with the tree. */
     public long maxResponseBytes() {
-        return limitBytes(Buffer.OUTPUT) / 8 * 5;
+        return maxResponseBytes(limitBytes(Buffer.OUTPUT));
+    }
+
+    /** Like {@link #maxResponseBytes()}, for a known limit of {@link Buffer#OUTPUT}. */
+    public static long maxResponseBytes(long outputBytes) {
+        return outputBytes / 8 * 5;
     }
 
     /** The part of {@link Buffer#OUTPUT} that the core holds for open connections. */

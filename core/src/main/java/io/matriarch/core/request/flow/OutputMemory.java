@@ -24,9 +24,10 @@ public final class OutputMemory {
 
     /** Reads the limits from the ledger again. They change with the tree. */
     public void refresh() {
-        sixteenth = ledger.limitBytes(HeapLedger.Buffer.OUTPUT) / 16;
+        long outputBytes = ledger.limitBytes(HeapLedger.Buffer.OUTPUT);
+        sixteenth = outputBytes / 16;
         allowanceBytes = Math.max(MIN_ALLOWANCE_BYTES, sixteenth / Math.max(1, connections));
-        maxResponseBytes = ledger.maxResponseBytes();
+        maxResponseBytes = HeapLedger.maxResponseBytes(outputBytes);
     }
 
     public SharedBuffers shared() {

@@ -24,6 +24,7 @@ import io.matriarch.wire.txn.SetDataTxn;
 import io.matriarch.wire.txn.TxnBody;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares one znode operation, alone or as part of a multi. It runs the checks of CLIENT-6.2 and CLIENT-6.3 in order against the pending
@@ -252,11 +253,14 @@ final class ZnodeChanges {
 
     @SuppressWarnings("NullAway") // predates the check
     private TxnBody setData(Request.SetData request, Call call) {
-        int refused = whyNotChange(request.path(), Permission.WRITE, call);
+        if (!ZnodePath.isValid(request.path())) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
+        }
+        PendingNode node = pending.find(request.path());
+        int refused = whyNotAccess(node, Permission.WRITE, call);
         if (refused != ErrorCode.OK) {
             return failed(refused);
         }
-        PendingNode node = pending.find(request.path());
         if (!quotas.admitData(request.path(), node.data, request.data())) {
             return failed(ErrorCode.QUOTA_EXCEEDED);
         }
@@ -309,10 +313,10 @@ final class ZnodeChanges {
 
     /** Checks path, existence and permission, the first checks of every operation except create and delete (CLIENT-6.3). */
     int whyNotChange(String path, int permission, Call call) {
-        if (!ZnodePath.isValid(path)) {
-            return ErrorCode.BAD_ARGUMENTS;
-        }
-        PendingNode node = pending.find(path);
+        return ZnodePath.isValid(path) ? whyNotAccess(pending.find(path), permission, call) : ErrorCode.BAD_ARGUMENTS;
+    }
+
+    private int whyNotAccess(@Nullable PendingNode node, int permission, Call call) {
         if (node == null) {
             return ErrorCode.NO_NODE;
         }

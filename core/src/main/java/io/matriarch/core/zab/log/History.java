@@ -250,7 +250,7 @@ public final class History {
         int count = 0;
         while (!pending.isEmpty() && !pending.peekFirst().zxid().isAfter(zxid)) {
             Proposal next = pending.removeFirst();
-            recentCommits.add(next.entry());
+            recentCommits.addInBatch(next.entry());
             configurations.applied(next.txn());
             database.apply(now, next.txn());
             lastInTree = next.zxid();
@@ -258,6 +258,7 @@ public final class History {
             appliedCount++;
             appliedBytes += next.entry().payload().length();
         }
+        recentCommits.trim();
         if (zxid.isAfter(lastCommitted)) {
             lastCommitted = zxid;
         }

@@ -23,12 +23,15 @@ public final class RecentCommits {
     /** The estimated heap overhead of an entry, excluding its payload. */
     private static final int ENTRY_BYTES = 80;
 
+    private static final int BATCH_BYTES = 64 * 1024;
+
     private final int maxEntries;
     private final HeapLimit limit;
     private final Deque<LogEntry> entries = new ArrayDeque<>();
     private Zxid base;
     private long sizeBytes;
     private long heapBytes;
+    private long trimmedHeapBytes;
     private int pins;
 
     /** The current limit of the heap use. */
@@ -48,10 +51,18 @@ public final class RecentCommits {
     }
 
     void add(LogEntry entry) {
+        addInBatch(entry);
+        trim();
+    }
+
+    /** Adds an entry, and may exceed the limits slightly until {@link #trim}. Removing old entries together saves cache misses. */
+    void addInBatch(LogEntry entry) {
         entries.addLast(entry);
         sizeBytes += entry.payload().length();
         heapBytes += heapBytesOf(entry);
-        trim();
+        if (heapBytes - trimmedHeapBytes > BATCH_BYTES) {
+            trim();
+        }
     }
 
     /** Retains all entries, up to the heap limit, until the matching {@link #unpin}. */
@@ -103,14 +114,17 @@ public final class RecentCommits {
         return base.isAfter(zxid) ? null : base;
     }
 
-    private void trim() {
+    void trim() {
+        Zxid removed = base;
         long limitBytes = limit.bytes(pins > 0);
         while (isOverfull(limitBytes)) {
             LogEntry oldest = entries.removeFirst();
             sizeBytes -= oldest.payload().length();
             heapBytes -= heapBytesOf(oldest);
-            base = oldest.zxid();
+            removed = oldest.zxid();
         }
+        base = removed;
+        trimmedHeapBytes = heapBytes;
     }
 
     private boolean isOverfull(long limitBytes) {

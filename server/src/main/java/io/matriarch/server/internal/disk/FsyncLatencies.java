@@ -2,9 +2,11 @@ package io.matriarch.server.internal.disk;
 
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks recent fsync latencies of the log. Written by the storage thread and read by any thread. */
 public final class FsyncLatencies {
+    private static final long IDLE = Long.MIN_VALUE;
     /** The number of recent samples that are retained. */
     static final int KEPT = 256;
 
@@ -12,8 +14,9 @@ public final class FsyncLatencies {
     private final long slowMillis;
     private long count;
     private long slow;
-    private boolean isPending;
-    private long begunNanos;
+
+    /** The start of the current operation. It is set for every log entry, so it takes no lock. */
+    private final AtomicLong begunNanos = new AtomicLong(IDLE);
 
     /**
      * Creates an empty record.
@@ -35,24 +38,24 @@ public final class FsyncLatencies {
     public record Latency(long count, long medianMicros, long maxMicros, long slow) {}
 
     /** Marks the start of an fsync, or of another write that should be short. */
-    synchronized void begin(long nowNanos) {
-        isPending = true;
-        begunNanos = nowNanos;
+    void begin(long nowNanos) {
+        begunNanos.lazySet(nowNanos);
     }
 
     /** Marks the end of the operation without recording a sample. */
-    synchronized void end() {
-        isPending = false;
+    void end() {
+        begunNanos.lazySet(IDLE);
     }
 
     /** Returns how long the current operation has been running, or 0 if there is none. */
-    synchronized long pendingSeconds(long nowNanos) {
-        return isPending ? TimeUnit.NANOSECONDS.toSeconds(nowNanos - begunNanos) : 0;
+    long pendingSeconds(long nowNanos) {
+        long begun = begunNanos.get();
+        return begun == IDLE ? 0 : TimeUnit.NANOSECONDS.toSeconds(nowNanos - begun);
     }
 
     /** Records a completed fsync and returns whether it was slow. */
     synchronized boolean record(long nanos) {
-        isPending = false;
+        begunNanos.lazySet(IDLE);
         boolean isSlow = TimeUnit.NANOSECONDS.toMillis(nanos) > slowMillis;
         slow += isSlow ? 1 : 0;
         micros[(int) (count % KEPT)] = TimeUnit.NANOSECONDS.toMicros(nanos);
