@@ -70,12 +70,9 @@ public final class AdminClient {
                 network.timeoutMillis());
         Credentials credentials = network.access().adminCredentials();
         if (credentials != null) {
-            String header = credentials.scheme() + " " + credentials.secret().asUtf8();
-            // The JDK's own error message would contain the password.
-            if (!header.matches("[\\t\\x20-\\x7e\\x80-\\xff]*")) {
-                throw new IOException("the credentials of --auth contain a character that an HTTP header cannot carry");
-            }
-            connection.setRequestProperty("Authorization", header);
+            authorize(
+                    connection,
+                    credentials.scheme() + " " + credentials.secret().asUtf8());
         }
         return reply(connection, Network.MAX_LENGTH_BYTES);
     }
@@ -207,15 +204,23 @@ public final class AdminClient {
         return connection;
     }
 
-    private HttpURLConnection authorized(HttpURLConnection connection) {
-        connection.setRequestProperty(
-                "Authorization",
+    private HttpURLConnection authorized(HttpURLConnection connection) throws IOException {
+        authorize(
+                connection,
                 network.access().credentials().stream()
                         .filter(credentials -> credentials.scheme().equals("digest"))
                         .map(credentials -> "digest " + credentials.secret().asUtf8())
                         .findFirst()
                         .orElse("ip"));
         return connection;
+    }
+
+    private static void authorize(HttpURLConnection connection, String header) throws IOException {
+        // The JDK's own error message would contain the password.
+        if (header.chars().anyMatch(c -> c != '\t' && Character.isISOControl(c))) {
+            throw new IOException("the credentials of --auth contain a character that an HTTP header cannot carry");
+        }
+        connection.setRequestProperty("Authorization", header);
     }
 
     private static Reply reply(HttpURLConnection connection) throws IOException {
