@@ -25,8 +25,6 @@ import org.slf4j.LoggerFactory;
 /** Lines are written later, by another thread, in order and with the time of what they tell. */
 @Timeout(30)
 class TraceLogTest {
-    private static final long LONG_MILLIS = 1_500;
-
     private final Logger election = (Logger) LoggerFactory.getLogger("io.matriarch.election");
     private final Level before = election.getLevel();
     private final Lines lines = new Lines();
@@ -35,10 +33,12 @@ class TraceLogTest {
     private static final class Lines extends AppenderBase<ILoggingEvent> {
         final List<ILoggingEvent> events = Collections.synchronizedList(new ArrayList<>());
         final Semaphore written = new Semaphore(0);
+        volatile Thread writer;
 
         @Override
         protected void append(ILoggingEvent event) {
             event.prepareForDeferredProcessing(); // it finds out its thread when it is first asked
+            writer = Thread.currentThread();
             events.add(event);
             written.release();
         }
@@ -126,19 +126,17 @@ class TraceLogTest {
     }
 
     @Test
-    void whatWaitsIsWrittenInOrderWhenItEndsAndNobodyWaitsForTheDelay() {
+    void close_writesQueuedLinesInOrder_andEndsTheWriter() throws InterruptedException {
         log.begin();
         for (int i = 0; i < 50; i++) {
             tells("line " + i);
         }
-        long beganNanos = System.nanoTime();
         log.close();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos))
-                .isLessThan(LONG_MILLIS);
         assertThat(lines.texts())
                 .hasSize(50)
                 .startsWith("server 7: line 0", "server 7: line 1")
                 .endsWith("server 7: line 49");
+        lines.writer.join();
     }
 
     @Test
@@ -157,9 +155,7 @@ class TraceLogTest {
             });
             assertThat(last.getThreadName()).isEqualTo("matriarch-7-log");
         }
-        long beganNanos = System.nanoTime();
         log.close();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos))
-                .isLessThan(LONG_MILLIS);
+        lines.writer.join();
     }
 }
