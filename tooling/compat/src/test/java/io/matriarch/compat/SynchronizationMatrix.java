@@ -54,12 +54,12 @@ class SynchronizationMatrix {
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({
-        "OURS_JOINS_APACHES, BEHIND",
-        "OURS_JOINS_APACHES, EMPTY",
-        "OURS_JOINS_APACHES, AHEAD",
-        "APACHES_JOINS_OURS, BEHIND",
-        "APACHES_JOINS_OURS, EMPTY",
-        "APACHES_JOINS_OURS, AHEAD"
+        "MATRIARCH_JOINS_ZOOKEEPER, BEHIND",
+        "MATRIARCH_JOINS_ZOOKEEPER, EMPTY",
+        "MATRIARCH_JOINS_ZOOKEEPER, AHEAD",
+        "ZOOKEEPER_JOINS_MATRIARCH, BEHIND",
+        "ZOOKEEPER_JOINS_MATRIARCH, EMPTY",
+        "ZOOKEEPER_JOINS_MATRIARCH, AHEAD"
     })
     void killedInSynchronization(Pair pair, Lag lag) throws Exception {
         try (GatedEnsemble ensemble = pair.create(SERVERS, lag)) {
