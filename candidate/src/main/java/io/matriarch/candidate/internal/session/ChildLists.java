@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
@@ -29,24 +30,26 @@ public final class ChildLists {
     private static final int MIN_NAME_BYTES = 5;
     /** After this many lost replies in a row, the list itself is the suspect. */
     private static final int SUSPICIOUS_LOSSES = 2;
+    /** If the number of children does not explain the losses, the network is the likelier cause, so a verdict needs more of them. */
+    private static final int UNEXPLAINED_LOSSES = 4;
 
     private static final int REMEMBERED_PATHS = 4096;
     private static final long TRUST_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A verdict of "too large" can be wrong. It holds this long at first, and twice as long after each confirmation. */
+    private static final long FIRST_VERDICT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final SessionKeeper.ClientFactory clients;
     private final SerialExecutor probes;
+    private final LongSupplier nanoClock;
     /** The least recently used path comes first. */
     private final Map<String, Size> sizes = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The last observation of a list. For one that is too large, {@code bytes} is {@link Integer#MAX_VALUE}. */
-    private record Size(int count, int bytes, int losses, long atNanos) {
-        boolean isRecent() {
-            return System.nanoTime() - atNanos < TRUST_NANOS;
-        }
-    }
+    private record Size(int count, int bytes, int losses, long atNanos, long trustNanos) {}
 
     /** @param clients makes the temporary sessions */
-    ChildLists(SessionKeeper.ClientFactory clients, Executor threads) {
+    ChildLists(SessionKeeper.ClientFactory clients, Executor threads, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.clients = clients;
         this.probes = new SerialExecutor(threads);
     }
@@ -75,8 +78,12 @@ public final class ChildLists {
         return sizes.get(path);
     }
 
-    private synchronized void remember(String path, int count, int bytes, int losses) {
-        sizes.put(path, new Size(count, bytes, losses, System.nanoTime()));
+    private boolean isRecent(Size size) {
+        return nanoClock.getAsLong() - size.atNanos < size.trustNanos;
+    }
+
+    private synchronized void remember(String path, int count, int bytes, int losses, long trustNanos) {
+        sizes.put(path, new Size(count, bytes, losses, nanoClock.getAsLong(), trustNanos));
         if (sizes.size() > REMEMBERED_PATHS) {
             sizes.remove(sizes.keySet().iterator().next());
         }
@@ -100,7 +107,7 @@ public final class ChildLists {
 
         void start(boolean trustsOldSize) {
             Size known = sizeOf(path);
-            if (known != null && known.losses == 0 && known.bytes < limit / 4 && (trustsOldSize || known.isRecent())) {
+            if (known != null && known.losses == 0 && known.bytes < limit / 4 && (trustsOldSize || isRecent(known))) {
                 send();
                 return;
             }
@@ -133,7 +140,7 @@ public final class ChildLists {
             Size known = sizeOf(path);
             boolean wasTooLarge = known != null && known.bytes == Integer.MAX_VALUE;
             if ((long) count * MIN_NAME_BYTES > limit
-                    || (known != null && wasTooLarge && known.isRecent() && count >= known.count * 0.9)) {
+                    || (known != null && wasTooLarge && isRecent(known) && count >= known.count * 0.9)) {
                 then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
                 return true;
             }
@@ -148,9 +155,12 @@ public final class ChildLists {
         }
 
         private void probe(int count) {
+            Size known = sizeOf(path);
+            boolean wasTooLarge = known != null && known.bytes == Integer.MAX_VALUE;
+            boolean isPlausible = wasTooLarge || (long) count * ASSUMED_NAME_BYTES > limit;
             boolean isTooLarge = false;
             try {
-                isTooLarge = failsOnTemporarySession();
+                isTooLarge = failsOnTemporarySessions(isPlausible ? SUSPICIOUS_LOSSES : UNEXPLAINED_LOSSES);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException | KeeperException | RuntimeException | Error e) {
@@ -158,15 +168,17 @@ public final class ChildLists {
                 // fit.
             }
             if (isTooLarge) {
-                remember(path, count, Integer.MAX_VALUE, 0);
+                long trustNanos = known != null && wasTooLarge ? 2 * known.trustNanos : FIRST_VERDICT_NANOS;
+                remember(path, count, Integer.MAX_VALUE, 0, Math.min(trustNanos, TRUST_NANOS));
                 then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
             } else {
                 send();
             }
         }
 
-        private boolean failsOnTemporarySession() throws IOException, KeeperException, InterruptedException {
-            for (int i = 0; i < SUSPICIOUS_LOSSES; i++) {
+        private boolean failsOnTemporarySessions(int attempts)
+                throws IOException, KeeperException, InterruptedException {
+            for (int i = 0; i < attempts; i++) {
                 ZooKeeper temporary = clients.newClient(event -> {});
                 if (temporary == client) {
                     return false; // the user's factory reuses its client, which must stay open
@@ -190,7 +202,7 @@ public final class ChildLists {
             BiConsumer<Code, @Nullable List<String>> answered = (code, names) -> {
                 if (code == Code.CONNECTIONLOSS) {
                     Size known = sizeOf(path);
-                    remember(path, 0, 0, known == null ? 1 : known.losses + 1);
+                    remember(path, 0, 0, known == null ? 1 : known.losses + 1, TRUST_NANOS);
                 }
                 finish(code, names);
             };
@@ -208,7 +220,7 @@ public final class ChildLists {
         private void finish(Code code, @Nullable List<String> names) {
             List<String> found = names == null ? List.of() : names;
             if (code == Code.OK || code == Code.NONODE) {
-                remember(path, found.size(), Limits.listBytes(found), 0);
+                remember(path, found.size(), Limits.listBytes(found), 0, TRUST_NANOS);
             }
             then.accept(code, found);
         }

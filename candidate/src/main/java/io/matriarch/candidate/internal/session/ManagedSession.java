@@ -61,7 +61,11 @@ public final class ManagedSession implements DedicatedSession {
         problems = new Problems(warnings);
         DataLossGuard dataLoss = new DataLossGuard(keeper, mayRejoin, problems.newSessionSlot(), warnings::warn);
         services = new SessionServices(
-                keeper, thread, new ChildLists(client::newTemporaryClient, userThreads), dataLoss, recheckInterval);
+                keeper,
+                thread,
+                new ChildLists(client::newTemporaryClient, userThreads, System::nanoTime),
+                dataLoss,
+                recheckInterval);
         keeper.prepareWith(dataLoss);
         keeper.prepareWith(services.formerZnodes());
     }
