@@ -97,7 +97,12 @@ final class ConfigCheckBuilder {
             meaning = ConfigKeys.effectOf(key, config);
         }
         return new ConfigLine(
-                setting.file(), setting.line(), key, Secrets.shown(key, setting.value()), effect, meaning);
+                setting.file(),
+                setting.line(),
+                key,
+                Secrets.shown(key, setting.value()),
+                effect,
+                Secrets.shownMessage(setting.value(), meaning));
     }
 
     /** Returns null for an option that does not affect the server. */

@@ -23,6 +23,9 @@ public final class Secrets {
     private static final Pattern EMBEDDED_SECRET = Pattern.compile(
             "(pas+w|pwd|secret|credential|superdigest|token|(api|access|private).?key)[\\w.-]{0,40}[=: ]|://[^/@:]*:[^/@]*@");
 
+    /** A secret setting that a missing line break or a trailing backslash has joined to another value. */
+    private static final Pattern JOINED_SECRET = Pattern.compile("(?i)(password|superdigest)\\s*=");
+
     private Secrets() {}
 
     /** Returns the value of any system property, including the JVM's own, masked if it could be a secret. */
@@ -54,6 +57,13 @@ public final class Secrets {
                 : HIDDEN;
     }
 
+    /** Returns a message about {@code value}, which it may quote, or a substitute if a secret setting is joined to that value. */
+    static String shownMessage(String value, String message) {
+        return JOINED_SECRET.matcher(value).find()
+                ? "seems to contain another setting with a secret; put each setting on its own line"
+                : message;
+    }
+
     /** Returns any line of a file with its value masked if it could be a secret. */
     static String shownLine(String text) {
         int end = 0;
@@ -69,6 +79,9 @@ public final class Secrets {
         String name = key.toLowerCase(Locale.ROOT);
         if (value.isEmpty()) {
             return true;
+        }
+        if (JOINED_SECRET.matcher(value).find()) {
+            return false;
         }
         if (name.endsWith("passwordpath")) {
             // A value without a path separator could be the password itself, entered by mistake.

@@ -21,6 +21,7 @@ record Setting(String file, int line, String key, String value) {
 
     /** Formats a message about this setting: file, line, key, value and {@code text}. */
     String problem(String text) {
-        return file + ":" + line + ": " + key + "=" + Secrets.shown(key, value) + ": " + text;
+        return file + ":" + line + ": " + key + "=" + Secrets.shown(key, value) + ": "
+                + Secrets.shownMessage(value, text);
     }
 }

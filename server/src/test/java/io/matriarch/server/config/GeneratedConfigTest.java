@@ -104,6 +104,19 @@ class GeneratedConfigTest {
     }
 
     @Test
+    void secretThatIsJoinedToThePreviousLine_isNotShown() throws Exception {
+        for (String line : LINES) {
+            for (String key : List.of("DigestAuthenticationProvider.superDigest", "ssl.keyStore.password")) {
+                // A joined address would be resolved as a host name.
+                if (!line.startsWith("clientPortAddress") && !line.startsWith("server.")) {
+                    Files.write(file, List.of("dataDir=" + dir, line + key + "=" + PASSWORD));
+                    read(Map.of());
+                }
+            }
+        }
+    }
+
+    @Test
     void jaasFile() throws Exception {
         Path jaas = dir.resolve("jaas.conf");
         Files.write(
