@@ -136,11 +136,12 @@ public final class ApacheDisk {
         if (!isPrecise && !isRecord && keep < log.size()) {
             keep++;
         }
+        List<Zxid> removed = log.stream().skip(keep).map(LogEntry::zxid).toList();
         log.subList(keep, log.size()).clear();
         forced = log.size();
         if (isPrecise) {
             Optional<Snapshot> above = snapshots.stream()
-                    .filter(snapshot -> snapshot.label.isAfter(to))
+                    .filter(snapshot -> snapshot.label.isAfter(to) && !removed.contains(snapshot.label))
                     .min(Comparator.comparing(Snapshot::label));
             snapshots.removeIf(snapshot -> snapshot.label.isAfter(to));
             if (!isRecord) {

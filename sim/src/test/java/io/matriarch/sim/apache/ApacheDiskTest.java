@@ -68,4 +68,14 @@ class ApacheDiskTest {
         assertThat(disk.load().snapshotZxid()).isEqualTo(Zxid.of(1, 18));
         assertThat(disk.load().replayed()).isEmpty();
     }
+
+    /** Seed 251921000: a would-be leader took a snapshot of its uncommitted tail, which then survived the truncation. */
+    @Test
+    void truncation_discardsASnapshotOfTheTruncatedRecords() {
+        disk.takeSnapshot(new DataTree(), Zxid.of(1, 18));
+        logs(2, 1, 1);
+        disk.takeSnapshot(new DataTree(), Zxid.of(2, 1));
+        disk.truncate(Zxid.of(2, 0), true);
+        assertThat(disk.load().snapshotZxid()).isEqualTo(Zxid.of(1, 18));
+    }
 }
