@@ -12,7 +12,6 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +138,15 @@ final class EmptyVoter {
         if (canOthersElect || !awaited().isEmpty()) {
             return Vote.OF_EMPTY_VOTER;
         }
+        Vote newest = newestHistoryIn(verifier);
+        if (newest == null) {
+            return own;
+        }
+        Vote electable = newestHistoryIn(zab.membership().ofCommitted());
+        return electable != null && hasAllCommits(electable, newest) ? electable : newest;
+    }
+
+    private @Nullable Vote newestHistoryIn(QuorumVerifier verifier) {
         Vote newest = null;
         for (ServerId voter : verifier.voters()) {
             Notification n = heard.get(voter);
@@ -147,14 +155,26 @@ final class EmptyVoter {
                 newest = newest == null || history.isGreaterThan(newest) ? history : newest;
             }
         }
-        return newest == null ? own : newest;
+        return newest;
+    }
+
+    /**
+     * Whether the best candidate has every committed transaction, although a server that is being added may be ahead of it (ADR 7, rule 3).
+     * A later epoch can have commits only if its leader knows a newer committed configuration, which its notification would carry.
+     */
+    private boolean hasAllCommits(Vote electable, Vote newest) {
+        return !zab.membership().ofCommitted().isQuorum(voter -> dataOf(voter) != Data.KNOWN)
+                && (electable.peerEpoch() == newest.peerEpoch() || hasHeardAll());
+    }
+
+    private boolean hasHeardAll() {
+        return zab.verifier().voters().stream().noneMatch(voter -> dataOf(voter) == Data.UNKNOWN);
     }
 
     /** Whether all voters were heard, and one has a pending configuration that has no quorum without this server. */
     private boolean isNeeded() {
-        Set<ServerId> voters = zab.verifier().voters();
-        return voters.stream().noneMatch(voter -> dataOf(voter) == Data.UNKNOWN)
-                && voters.stream()
+        return hasHeardAll()
+                && zab.verifier().voters().stream()
                         .map(voter -> presenceIn(heard.get(voter)))
                         .anyMatch(presence -> presence != null && presence.isRecipientNeeded());
     }

@@ -300,6 +300,36 @@ class EmptyVoterClausesTest {
         assertThat(awaited(one.looks(3, 3, OLDER, 2))).isEmpty();
     }
 
+    /** The empty server 1, which has kept the files of a reconfiguration that adds one server. */
+    private static PeerFixture emptyWhileAddingTo(int members) {
+        Configuration pending =
+                PeerFixture.configuration(members + 1, members + 1).withVersion(NEWER.value());
+        return PeerFixture.reconfigurable(
+                1, members, new MemoryDisk().configurations(PeerFixture.configuration(members, members), pending));
+    }
+
+    /** Simulator seed 251914796. The added server cannot be elected. */
+    @ParameterizedTest
+    @CsvSource({"2, 2, 2, true", "2, 2, 3, true", "4, 3, 2, true", "4, 3, 3, false"})
+    void aServerThatIsBeingAddedBlocksOnlyIfAnAbsentVoterMayHaveLedItsEpoch(
+            int members, int running, int epochOfAdded, boolean votes) {
+        PeerFixture one = emptyWhileAddingTo(members).looks(members + 1L, Long.MIN_VALUE, NEWER, epochOfAdded);
+        for (long voter = 2; voter <= running; voter++) {
+            one.looks(voter, 2, OLDER, 2);
+        }
+
+        assertThat(one.toldTo(2).contains("LOOKING (2, (2,1), 2)")).isEqualTo(votes);
+    }
+
+    @Test
+    void theHistoryOfAServerThatIsBeingAddedCountsIfAQuorumIsEmpty() {
+        PeerFixture one = emptyWhileAddingTo(3).looks(4, Long.MIN_VALUE, NEWER, 2);
+
+        one.looks(3, 3, Zxid.ZERO, 0).looks(2, 2, OLDER, 2);
+
+        assertThat(one.toldTo(2)).isNotEmpty().doesNotContain("LOOKING (2, (2,1), 2)");
+    }
+
     @Test
     void anObserverWithDataDoesNotPutItInDoubt() {
         PeerFixture one = emptyIn(PeerFixture.configuration(3, 4));
