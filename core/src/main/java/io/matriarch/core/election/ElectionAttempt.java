@@ -76,8 +76,8 @@ public interface ElectionAttempt {
     /** Notifies the candidates that are waiting for this server that it has joined another leader. */
     default void notifyAbandonedCandidates(Decision joined) {}
 
-    /** Reports the decision to the servers whose votes were deferred, now that this server enters {@code state}. */
-    default void answerDeferredVotes(PeerState state, Decision decided) {}
+    /** Reports the decision to the servers that wait for it, now that this server enters {@code state}. */
+    default void reportDecision(PeerState state, Decision decided) {}
 
     /** Whether this server is a voter and has heard only from Matriarch servers, which connect and respond without delays of their own. */
     default boolean isAmongMatriarchVoters() {

@@ -511,8 +511,14 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     @Override
-    public void answerDeferredVotes(PeerState state, Decision decided) {
+    public void reportDecision(PeerState state, Decision decided) {
         agreement.waitingSenders().forEach(voter -> election.send(voter, state, decided.vote(), decided.round()));
+        for (ServerId voter : roundVotes.lookingVotes().keySet()) {
+            // A server that is being added may only poll, and discovery can time out before its next poll.
+            if (state == PeerState.LEADING && !election.membership().committed().isParticipant(voter)) {
+                election.send(voter, state, decided.vote(), decided.round());
+            }
+        }
     }
 
     @Override

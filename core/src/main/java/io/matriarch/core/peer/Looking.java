@@ -131,7 +131,7 @@ final class Looking implements Role {
                 attempt.notifyAbandonedCandidates(decision);
             }
             if (next instanceof Next.Become become) {
-                attempt.answerDeferredVotes(become.role().state(), decision);
+                attempt.reportDecision(become.role().state(), decision);
             }
             election.finish(decision);
         } else {

@@ -177,6 +177,23 @@ class EmptyVoterClausesTest {
         assertThat(one.toldTo(5).contains("LOOKING (5, (2,1), 2)")).isEqualTo(votes);
     }
 
+    /** A ZooKeeper server cannot report that its pending configuration needs this vote. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, LOOKING, 3, true",
+        "true, LOOKING, 2, false",
+        "true, FOLLOWING, 3, false",
+        "false, LOOKING, 3, false"
+    })
+    void itAddsItsVoteToThatOfUnanimousZooKeeperServersThatMayReconfigure(
+            boolean isReconfigurable, PeerState stateOfTwo, long candidateOfTwo, boolean votes) {
+        PeerFixture one = isReconfigurable ? PeerFixture.reconfigurable(1, 3, new MemoryDisk()) : new PeerFixture(1, 3);
+
+        one.says(2, stateOfTwo, candidateOfTwo, OLDER, 2).looks(3, 3, OLDER, 2);
+
+        assertThat(one.toldTo(3).contains("LOOKING (3, (2,1), 2)")).isEqualTo(votes);
+    }
+
     @Test
     void aServerReportsWhichVotersItsPendingConfigurationCannotDoWithout() {
         Configuration pending =
