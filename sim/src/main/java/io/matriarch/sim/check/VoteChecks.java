@@ -182,11 +182,11 @@ public final class VoteChecks {
         suffrage.heard(from, vote);
     }
 
-    /** Records a vote that the server adds to its vote tables. */
+    /** Records a vote that the server adds to its vote tables. As in ZooKeeper, an OBSERVING notification replaces none. */
     void counts(TraceEvent.VoteReceived word) {
         int from = (int) word.from().value();
         Notification said = heard.get(from);
-        if (said != null) {
+        if (said != null && said.state() != PeerState.OBSERVING) {
             counted.put(from, said);
         }
         suffrage.counts(word);

@@ -52,6 +52,16 @@ final class DiskLossInjector {
         }
     }
 
+    /** Wipes a disk now, if the fault model allows it. */
+    void injectNow() {
+        List<SimHost> eligible = world.hosts().stream()
+                .filter(host -> isSpare(host) && isAllowed(host))
+                .toList();
+        if (!eligible.isEmpty()) {
+            wipe(random.pick(eligible));
+        }
+    }
+
     private void await(SimHost host) {
         if (isOver) {
             return;

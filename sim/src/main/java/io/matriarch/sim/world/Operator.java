@@ -166,6 +166,7 @@ final class Operator {
                 host.losePower("while members change");
             }
         }
+        world.loseDiskNow();
     }
 
     /** Connects to a server, authenticates and requests one reconfiguration. Closes the session and disconnects after a delay. */

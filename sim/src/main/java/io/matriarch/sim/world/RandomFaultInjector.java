@@ -100,6 +100,13 @@ final class RandomFaultInjector {
         treeFaults.end();
     }
 
+    /** Wipes a disk at a moment that the caller has chosen, if this run loses disks. */
+    void loseDiskNow() {
+        if (drawn.contains(Fault.LOST_DISK)) {
+            diskLosses.injectNow();
+        }
+    }
+
     TreeFaults treeFaults() {
         return treeFaults;
     }

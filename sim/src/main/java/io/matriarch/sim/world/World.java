@@ -414,6 +414,10 @@ public final class World {
         return quorumPorts;
     }
 
+    void loseDiskNow() {
+        faultInjector.loseDiskNow();
+    }
+
     /** Connects to a quorum port, subject to the injected port faults. */
     void dialQuorumPort(int from, int to, VirtualNetwork.Dialler dialler) {
         VirtualNetwork.Acceptor port =
