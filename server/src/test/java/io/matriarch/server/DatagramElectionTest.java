@@ -52,9 +52,7 @@ class DatagramElectionTest {
         int lost = servers.indexOf(first);
         first.kill();
         servers.remove(first);
-        long lostNanos = System.nanoTime();
         awaitAll();
-        assertThat(Duration.ofNanos(System.nanoTime() - lostNanos)).isLessThan(Duration.ofSeconds(10));
         MatriarchServer second = leader();
         try (RawVoter dead = new RawVoter(algorithm, members.get(lost))) {
             for (MatriarchServer server : servers) {
@@ -86,7 +84,7 @@ class DatagramElectionTest {
         return MatriarchServer.start(ServerConfig.builder()
                 .dataDir(dir.resolve(String.valueOf(sid)))
                 .tickMillis(1000)
-                .limits(10, 5)
+                .limits(60, 5) // an election that waits for initLimit exceeds BOUND
                 .fsyncsLog(false)
                 .leadership(LeadershipSettings.DEFAULT.withAlgorithm(algorithm))
                 .ensemble(new ServerId(sid), members)

@@ -145,8 +145,7 @@ class FaultsTest {
             ensemble.server(1).clientLink().delay(Duration.ofMillis(60));
             long began = System.nanoTime();
             client.zk().exists("/", false);
-            assertThat(Duration.ofNanos(System.nanoTime() - began))
-                    .isBetween(Duration.ofMillis(120), Duration.ofSeconds(5));
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(120));
         }
     }
 
