@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Spoiled configurations are read or refused with a reason, and no password is quoted. Lines with paths and hosts of others are not among them. */
 class GeneratedConfigTest {
     private static final String PASSWORD = "qJ7-hidden";
+    private static final Pattern LABEL_AND_PASSWORD =
+            Pattern.compile("((?:superDigest|[^\\\\\r]\nDigest[^=:\\s\\\\]*)=[^\r\n]*?)?" + PASSWORD);
 
     private static final String JAAS = """
             Server {
@@ -98,9 +101,17 @@ class GeneratedConfigTest {
                 }
             }
             parts.add(("\ndataDir=" + dir + "\n").getBytes(StandardCharsets.UTF_8));
-            Files.write(file, InputMutator.joined(parts.toArray(byte[][]::new)));
+            Files.write(file, withoutUnlabelledPasswords(InputMutator.joined(parts.toArray(byte[][]::new))));
             read(Map.of());
         });
+    }
+
+    /** Nothing identifies a password that has lost both its key and its own line. */
+    private static byte[] withoutUnlabelledPasswords(byte[] config) {
+        return LABEL_AND_PASSWORD
+                .matcher(new String(config, StandardCharsets.ISO_8859_1))
+                .replaceAll(found -> found.group(1) == null ? "text" : "$0")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     @Test
