@@ -118,7 +118,7 @@ class ReconfigurationStopsTest {
             world.host(sid).endHang();
             world.host(sid).losePowerFor(AWAY_NANOS);
         }
-        world.runFor(30);
+        world.runMicros(AWAY_NANOS / 1000 + 100); // restarted, but not yet synchronized
         assertThat(world.host(3).peer().status().lastLogged())
                 .isGreaterThan(world.host(1).peer().status().lastLogged());
         world.until(() -> world.isAtRest(4));
