@@ -171,31 +171,12 @@ final class EmptyVoter {
         return zab.verifier().voters().stream().noneMatch(voter -> dataOf(voter) == Data.UNKNOWN);
     }
 
-    /** Whether all voters were heard, and one may have a pending configuration that has no quorum without this server. */
+    /** Whether all voters were heard, and one has a pending configuration that has no quorum without this server. */
     private boolean isNeeded() {
-        boolean isReported = zab.verifier().voters().stream()
-                .map(voter -> presenceIn(heard.get(voter)))
-                .anyMatch(presence -> presence != null && presence.isRecipientNeeded());
-        return hasHeardAll() && (isReported || mayBeNeededByZooKeeper());
-    }
-
-    /**
-     * Compat: a ZooKeeper server does not report its pending configuration, and its notification may be old. This server therefore adds its
-     * vote only to a unanimous one. A follower's vote omits later writes, which a leader that is looking again may have lost.
-     */
-    private boolean mayBeNeededByZooKeeper() {
-        Map<ServerId, Notification> votes = new TreeMap<>(heard);
-        votes.keySet().removeIf(sid -> !zab.membership().ofCommitted().isVoter(sid) || dataOf(sid) != Data.KNOWN);
-        List<PeerState> states =
-                votes.values().stream().map(Notification::state).toList();
-        return zab.configurations().mayChange()
-                && votes.values().stream().anyMatch(n -> presenceIn(n) == null)
-                && votes.values().stream()
-                                .map(n -> new Vote(n.leader(), n.zxid(), n.peerEpoch()))
-                                .distinct()
-                                .count()
-                        == 1
-                && (states.contains(PeerState.LEADING) || !states.contains(PeerState.FOLLOWING));
+        return hasHeardAll()
+                && zab.verifier().voters().stream()
+                        .map(voter -> presenceIn(heard.get(voter)))
+                        .anyMatch(presence -> presence != null && presence.isRecipientNeeded());
     }
 
     /** The voters that keep this server from voting, because they may have the only copy of a write. */

@@ -177,21 +177,14 @@ class EmptyVoterClausesTest {
         assertThat(one.toldTo(5).contains("LOOKING (5, (2,1), 2)")).isEqualTo(votes);
     }
 
-    /** A ZooKeeper server cannot report that its pending configuration needs this vote. */
-    @ParameterizedTest
-    @CsvSource({
-        "true, LOOKING, 3, true",
-        "true, LOOKING, 2, false",
-        "true, FOLLOWING, 3, false",
-        "false, LOOKING, 3, false"
-    })
-    void itAddsItsVoteToThatOfUnanimousZooKeeperServersThatMayReconfigure(
-            boolean isReconfigurable, PeerState stateOfTwo, long candidateOfTwo, boolean votes) {
-        PeerFixture one = isReconfigurable ? PeerFixture.reconfigurable(1, 3, new MemoryDisk()) : new PeerFixture(1, 3);
+    /** Before it lost its configuration files too, it may have replaced server 2 by a server 4, and committed writes with that one. */
+    @Test
+    void itDoesNotAddItsVoteToThatOfZooKeeperServersThatAreAQuorum() {
+        PeerFixture one = PeerFixture.reconfigurable(1, 3, new MemoryDisk());
 
-        one.says(2, stateOfTwo, candidateOfTwo, OLDER, 2).looks(3, 3, OLDER, 2);
+        one.looks(2, 3, OLDER, 2).looks(3, 3, OLDER, 2).afterMillis(10_000);
 
-        assertThat(one.toldTo(3).contains("LOOKING (3, (2,1), 2)")).isEqualTo(votes);
+        assertThat(one.toldTo(3)).isNotEmpty().doesNotContain("LOOKING (3, (2,1), 2)");
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import org.junit.jupiter.api.Test;
 
-/** ELECTION-3.12: an observer whose vote counts in a pending configuration. */
+/** ELECTION-3.12 and ZAB-21: a leader whose pending configuration adds a voter. */
 class PendingVoterClausesTest {
     @Test
     void theWinnerDoesNotWaitForThePollOfAnObserverThatIsBeingPromoted() {
@@ -22,5 +22,38 @@ class PendingVoterClausesTest {
         assertThat(three.status().role()).isEqualTo(PeerState.LEADING);
         assertThat(three.toldTo(4)).last().asString().startsWith("LEADING (3,");
         assertThat(three.toldTo(1)).noneMatch(vote -> vote.startsWith("LEADING"));
+    }
+
+    /** The last of the members leads, and has seen a configuration with {@code after} members. */
+    private static PeerFixture leaderWhileGrowing(int before, int after) {
+        MemoryDisk disk = new MemoryDisk()
+                .epochs(1, 1)
+                .configurations(
+                        PeerFixture.configuration(before, before),
+                        PeerFixture.configuration(after, after).withVersion(5));
+        return PeerFixture.reconfigurable(before, before, disk).elected().afterMillis(50);
+    }
+
+    @Test
+    void anEmptyVoterCountsOnlyOnceTheServerWithWhichItMayHaveCommittedHasReported() {
+        PeerFixture two = leaderWhileGrowing(2, 3);
+        ScriptedLearner one = two.learner(1).ofOursThatIsEmpty().followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(one.got()).noneMatch(packet -> packet.startsWith("NEWLEADER"));
+        assertThat(two.status().integrity().uncountedSentence()).startsWith("server 1 has no data");
+
+        two.learner(3).followerInfo(1).ackEpoch(1, Zxid.ZERO);
+        assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
+    }
+
+    @Test
+    void anEmptyVoterCountsIfItAndTheAbsentServersAreNoQuorum() {
+        PeerFixture three = leaderWhileGrowing(3, 4);
+        ScriptedLearner two = three.learner(2).followerInfo(1);
+        ScriptedLearner one =
+                three.learner(1).ofOursThatIsEmpty().followerInfo(0).ackEpoch(0, Zxid.ZERO);
+
+        two.ackEpoch(1, Zxid.ZERO);
+
+        assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
     }
 }

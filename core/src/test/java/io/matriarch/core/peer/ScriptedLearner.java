@@ -50,6 +50,12 @@ public final class ScriptedLearner {
         return this;
     }
 
+    /** A Matriarch server without data. */
+    public ScriptedLearner ofOursThatIsEmpty() {
+        capabilities = OURS | Capabilities.EMPTY;
+        return this;
+    }
+
     /** One of ours that can follow into the next epoch. */
     public ScriptedLearner ofOursThatRollsOver() {
         capabilities = OURS | 4;

@@ -12,11 +12,16 @@ import java.util.TreeSet;
 /**
  * Keeps an empty ZooKeeper server, or one of an older release, from completing the quorum of discovery (ZAB-21). Such a server votes as a
  * new one even if it has lost its disk. It counts only once every voter has reported a history that is not newer than the leader's.
+ *
+ * <p>An empty Matriarch server waits for the voters itself, but may not know those that a pending configuration adds.
  */
 final class EmptyLearners {
     private final ZabContext zab;
     private final Set<ServerId> reported = new TreeSet<>();
     private final Set<ServerId> held = new TreeSet<>();
+
+    /** The empty voters that have applied ZAB-21 to the configuration that they know. */
+    private final Set<ServerId> cautious = new TreeSet<>();
 
     EmptyLearners(ZabContext zab) {
         this.zab = zab;
@@ -28,12 +33,15 @@ final class EmptyLearners {
         boolean isEmpty = reportedEpoch == 0 && logEnd.equals(Zxid.ZERO);
         boolean isHeld = isEmpty
                 && !link.isObserver
-                && !link.has(Capabilities.EMPTY)
+                && (!link.has(Capabilities.EMPTY) || isAddedVoterAwaited())
                 && zab.membership().committed().isParticipant(link.sid)
                 && !zab.isEmpty()
                 && !zab.isNewcomer(link.sid);
         if (isHeld) {
             held.add(link.sid);
+            if (link.has(Capabilities.EMPTY)) {
+                cautious.add(link.sid);
+            }
         }
         if (reportedEpoch != AckEpoch.DO_NOT_COUNT) {
             reported.add(link.sid);
@@ -47,7 +55,7 @@ final class EmptyLearners {
     }
 
     /** The voters whose history is not known yet. */
-    List<ServerId> awaited() {
+    private List<ServerId> awaited() {
         return zab.verifier().voters().stream()
                 .filter(voter -> !reported.contains(voter) && zab.verifier().weight(voter) > 0)
                 .toList();
@@ -55,6 +63,25 @@ final class EmptyLearners {
 
     /** The voters whose ACKEPOCH does not count, because others are still awaited. */
     List<ServerId> uncounted() {
-        return awaited().isEmpty() ? List.of() : List.copyOf(held);
+        return held.stream().filter(voter -> !counts(voter)).toList();
+    }
+
+    /** Whether the held ACKEPOCH of {@code voter} may count by now. */
+    boolean counts(ServerId voter) {
+        return cautious.contains(voter)
+                ? !mayHaveCommittedWithAddedVoters()
+                : awaited().isEmpty();
+    }
+
+    private boolean mayHaveCommittedWithAddedVoters() {
+        return isAddedVoterAwaited()
+                && zab.membership()
+                        .isQuorumOf(
+                                zab.membership().lastSeen(),
+                                voter -> held.contains(voter) || !reported.contains(voter));
+    }
+
+    private boolean isAddedVoterAwaited() {
+        return !awaited().stream().allMatch(zab.membership().committed()::isParticipant);
     }
 }

@@ -292,8 +292,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     }
 
     private void advanceInDiscovery() {
-        if (emptyLearners.awaited().isEmpty() && !support.isOutdone()) {
-            emptyLearners.held().forEach(support::add);
+        if (!support.isOutdone()) {
+            emptyLearners.held().stream().filter(emptyLearners::counts).forEach(support::add);
         }
         advanceIfQuorum();
     }
