@@ -6,6 +6,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.txn.Txn;
@@ -78,6 +79,14 @@ public final class ApacheDisk {
     @Nullable
     Configuration lastSeen() {
         return lastSeen;
+    }
+
+    /** Whether a reconfiguration is pending, and {@code server} was a voter before it. */
+    public boolean isVoterInPendingChange(ServerId server) {
+        return committed != null
+                && lastSeen != null
+                && lastSeen.version() > committed.version()
+                && committed.isParticipant(server);
     }
 
     /** Stores both configurations durably. */

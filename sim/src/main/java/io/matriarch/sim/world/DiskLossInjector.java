@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.ServerId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -114,9 +115,15 @@ final class DiskLossInjector {
         return host.sid() <= world.plan().voters() || world.plan().isReconfigurable();
     }
 
+    /** A ZooKeeper voter cannot report that its pending configuration needs the empty server, so an operator must intervene. */
+    private boolean hidesPendingConfiguration(SimHost host) {
+        return !host.isMatriarch() && host.apacheDisk().isVoterInPendingChange(new ServerId(host.sid()));
+    }
+
     private boolean isAllowed(SimHost host) {
         return world.hosts().stream()
                 .allMatch(each -> !each.checks().isDiskNew()
+                        && !hidesPendingConfiguration(each)
                         && (!mayVote(each) || world.observed().epochOf(each.sid()) > 0)
                         && (each == host || each.serverChecks().knowsOf(host.sid())));
     }
