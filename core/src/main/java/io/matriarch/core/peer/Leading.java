@@ -3,6 +3,7 @@ package io.matriarch.core.peer;
 import io.matriarch.core.election.Decision;
 import io.matriarch.core.election.Election;
 import io.matriarch.core.election.LeaderReport;
+import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -154,6 +155,8 @@ final class Leading implements Role {
                         leader.canElectAnother(from);
                     }
                     leader.votedElsewhere(from);
+                } else if (n.claim() == null && n.zxid().equals(Vote.OF_OBSERVER.zxid())) {
+                    leader.stillObserves(from);
                 }
             }
             case FOLLOWING, LEADING -> {

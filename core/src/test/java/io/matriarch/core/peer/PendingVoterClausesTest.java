@@ -46,6 +46,17 @@ class PendingVoterClausesTest {
     }
 
     @Test
+    void anEmptyVoterCountsOnceTheAddedZooKeeperServerPollsAsAnObserver() {
+        PeerFixture two = leaderWhileGrowing(2, 3);
+        ScriptedLearner one = two.learner(1).ofOursThatIsEmpty().followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        two.looks(3, Long.MIN_VALUE, Zxid.of(1, 9), 1);
+        assertThat(one.got()).noneMatch(packet -> packet.startsWith("NEWLEADER"));
+
+        two.looks(3, Long.MIN_VALUE, new Zxid(Long.MIN_VALUE), Long.MIN_VALUE);
+        assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
+    }
+
+    @Test
     void anEmptyVoterCountsIfItAndTheAbsentServersAreNoQuorum() {
         PeerFixture three = leaderWhileGrowing(3, 4);
         ScriptedLearner two = three.learner(2).followerInfo(1);

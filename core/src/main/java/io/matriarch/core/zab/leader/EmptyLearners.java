@@ -49,6 +49,10 @@ final class EmptyLearners {
         return isHeld;
     }
 
+    void stopAwaiting(ServerId voter) {
+        reported.add(voter);
+    }
+
     /** The voters whose ACKEPOCH is held. */
     Set<ServerId> held() {
         return held;

@@ -291,6 +291,17 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         }
     }
 
+    /**
+     * Records that a server that is being promoted still polls as an observer, so it has acknowledged no write. Compat: with an observer
+     * master, a ZooKeeper observer does not connect during discovery.
+     */
+    public void stillObserves(ServerId observer) {
+        emptyLearners.stopAwaiting(observer);
+        if (phase == Phase.HISTORIES) {
+            advanceInDiscovery();
+        }
+    }
+
     private void advanceInDiscovery() {
         if (!support.isOutdone()) {
             emptyLearners.held().stream().filter(emptyLearners::counts).forEach(support::add);
