@@ -100,10 +100,7 @@ class KerberosTest {
                 .orElseThrow()
                 .quorumSasl()
                 .orElseThrow();
-        QuorumPort leader = ports.quorumPort(1, sasl, atSmaller);
-        QuorumPort learner = ports.quorumPort(2, sasl, atLarger);
-        ports.onLoop(leader::listen);
-        ports.onLoop(() -> learner.connect(new LinkId(-1), new ServerId(1)));
+        connect(sasl);
         atLarger.next(Event.LeaderLinkUp.class);
         atSmaller.next(Event.LearnerLinkUp.class);
     }
@@ -115,6 +112,8 @@ class KerberosTest {
         ElectionPort larger = ports.electionPort(2, both, atLarger);
         ports.onLoop(smaller::open);
         ports.onLoop(larger::open);
+        awaitListening(ports.member(1).electionPort());
+        awaitListening(ports.member(2).electionPort());
         Notification vote = new Notification(
                 PeerState.LOOKING, new ServerId(2), Zxid.ZERO, 5, 0, Notification.VERSION, "version=0");
         // The smaller one authenticates itself, hangs up, and is called back (ELECTION-1.3).
@@ -224,14 +223,18 @@ class KerberosTest {
     }
 
     private void connect(QuorumSasl.Initiator initiator, QuorumSasl.Acceptor acceptor) throws IOException {
-        QuorumPort leader = ports.quorumPort(1, sasl(initiator, acceptor), atSmaller);
-        QuorumPort learner = ports.quorumPort(2, sasl(initiator, acceptor), atLarger);
+        connect(sasl(initiator, acceptor));
+    }
+
+    private void connect(QuorumSasl sasl) throws IOException {
+        QuorumPort leader = ports.quorumPort(1, sasl, atSmaller);
+        QuorumPort learner = ports.quorumPort(2, sasl, atLarger);
         ports.onLoop(leader::listen);
         awaitListening(ports.member(1).quorumPort());
         ports.onLoop(() -> learner.connect(new LinkId(-1), new ServerId(1)));
     }
 
-    /** It listens when its name is looked up. */
+    /** A port with a hostname is bound only after an asynchronous lookup. */
     private static void awaitListening(int port) throws IOException {
         while (true) {
             try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port)) {
