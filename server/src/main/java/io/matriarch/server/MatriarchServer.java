@@ -141,7 +141,7 @@ public final class MatriarchServer implements AutoCloseable {
             }
             lane.notices().forEach(notice -> LOG.warn("server {}: {}", config.self(), notice));
             Members members = keepConfiguration(config, files, lane, locks);
-            ServerHost host = new ServerHost(config, lane, locks::close, traces, keys, route);
+            ServerHost host = new ServerHost(config, members.next(), lane, locks::close, traces, keys, route);
             files.reportTo(host::diskProgressed);
             times.publish(host.metrics().registry());
             certificates.begin(host);
@@ -234,8 +234,9 @@ public final class MatriarchServer implements AutoCloseable {
         lane.keepConfigurationIn(kept);
         try {
             Configuration agreed = kept.readAgreed();
-            boolean isToJoin = agreed != null && agreed.member(config.self()) == null;
-            return new Members(isToJoin ? agreed : named, kept.readNext());
+            Configuration committed = agreed != null && agreed.member(config.self()) == null ? agreed : named;
+            Configuration next = kept.readNext();
+            return new Members(committed, next != null && next.version() > committed.version() ? next : null);
         } catch (StorageException e) {
             lane.close();
             locks.close();

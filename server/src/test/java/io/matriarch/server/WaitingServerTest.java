@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +158,32 @@ class WaitingServerTest {
                         + " the other servers start. About server 3: ")
                 .contains(". About server 4: ")
                 .doesNotContain("server 2: ");
+    }
+
+    @Test
+    void aServerThatAnUnfinishedReconfigurationNeedsIsNamed() throws Exception {
+        List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3), ports.voter(4));
+        List<String> lines = members.stream()
+                .map(one -> "server." + one.sid() + "=127.0.0.1:" + one.quorumPort() + ":" + one.electionPort())
+                .toList();
+        for (int sid = 1; sid <= 2; sid++) {
+            Path data = Files.createDirectories(dir.resolve("data" + sid));
+            Files.writeString(data.resolve("myid"), sid + "\n");
+            Path zooCfg = Files.writeString(
+                    dir.resolve(sid + ".cfg"),
+                    "dataDir=" + data + "\nclientPortAddress=127.0.0.1\nclientPort=" + ports.next()
+                            + "\ninitLimit=10\nsyncLimit=5\nreconfigEnabled=true\nadmin.enableServer=false\n"
+                            + String.join("\n", lines.subList(0, 3)));
+            Files.writeString(Path.of(zooCfg + ".dynamic.next"), String.join("\n", lines) + "\nversion=100000005");
+            BlockingQueue<TraceEvent> events = new LinkedBlockingQueue<>();
+            started.add(new Told(MatriarchServer.start(ServerConfig.load(zooCfg), events::add), events));
+        }
+
+        assertThat(started.get(0).reportWith("servers 1, 2 are"))
+                .startsWith(
+                        "no leader: 2 of 3 voters and 3 of 4 voters of an unfinished reconfiguration (1, 2, 3, 4) are needed")
+                .contains("About server 4: " + address(members.get(3)) + " refuses connections")
+                .doesNotContain("do not agree");
     }
 
     @Test

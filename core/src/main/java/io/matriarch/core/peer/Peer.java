@@ -249,6 +249,7 @@ public final class Peer {
                 history.pendingCount(),
                 leader == null ? 0 : leader.pendingSyncs(),
                 zab.membership().committed(),
+                zab.membership().lastSeen(),
                 history.digestMismatches(),
                 clients.stats(),
                 integrity.status(leader),

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param outstandingProposals the number of transactions that are logged but not committed
  * @param pendingSyncs the number of sync requests that this leader has not answered yet
  * @param configuration the committed configuration
+ * @param lastSeenConfiguration the newest proposed configuration; the committed one if none is pending
  * @param digestMismatches the number of transactions after which the tree's digest differed from the leader's
  * @param clients the client counters
  * @param integrity damage, digest disputes and the ensemble ID
@@ -61,6 +62,7 @@ public record PeerStatus(
         int outstandingProposals,
         int pendingSyncs,
         Configuration configuration,
+        Configuration lastSeenConfiguration,
         long digestMismatches,
         ClientStats clients,
         IntegrityStatus integrity,

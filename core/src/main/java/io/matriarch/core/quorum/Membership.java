@@ -47,7 +47,12 @@ public final class Membership {
 
     /** Creates a membership with no pending reconfiguration. */
     public static Membership of(ServerId self, Configuration committed) {
-        return new Membership(self, committed, committed, MajorityVerifier::new);
+        return of(self, committed, committed);
+    }
+
+    /** Creates a membership in which {@code lastSeen} is pending if it is newer than {@code committed}. */
+    public static Membership of(ServerId self, Configuration committed, Configuration lastSeen) {
+        return new Membership(self, committed, lastSeen, MajorityVerifier::new);
     }
 
     /** This server's id. */

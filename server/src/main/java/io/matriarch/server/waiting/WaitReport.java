@@ -32,6 +32,7 @@ final class WaitReport {
 
     private final PeerStatus status;
     private final Configuration members;
+    private final Membership membership;
     private final ServerId self;
     private final Contacts election;
     private final Contacts quorum;
@@ -52,12 +53,13 @@ final class WaitReport {
         this.status = status;
         this.members = status.configuration();
         this.self = status.self();
+        this.membership = Membership.of(self, members, status.lastSeenConfiguration());
         this.election = ways.election();
         this.quorum = ways.quorum();
         this.hasDatabase = hasDatabase;
         this.swapped = swapped;
         this.now = now;
-        for (ServerId voter : members.participants()) {
+        for (ServerId voter : membership.active().voters()) {
             if (voter.equals(self)
                     ? !hasNoDatabase()
                     : isAvailable(election.with(voter))
@@ -108,7 +110,7 @@ final class WaitReport {
         } else if (status.role() == PeerState.LOOKING && members.isParticipant(self) && hasNoDatabase()) {
             text.append(". About this server: it ").append(NO_DATABASE);
         }
-        for (ServerId voter : members.participants()) {
+        for (ServerId voter : membership.active().voters()) {
             String what = voter.equals(self) ? null : problemOf(voter);
             if (what != null) {
                 text.append(". About server ").append(voter).append(": ").append(what);
@@ -139,7 +141,7 @@ final class WaitReport {
     private boolean areOthersStarting() {
         return hasDatabase
                 && !isQuorumAvailable()
-                && members.participants().stream()
+                && membership.active().voters().stream()
                         .allMatch(voter -> voter.equals(self) || mayBeStarting(voter) || problemOf(voter) == null);
     }
 
@@ -223,14 +225,22 @@ final class WaitReport {
     }
 
     private String needed() {
-        int voters = members.participants().size();
-        return members.groups() == null
+        Configuration next = membership.lastSeen();
+        return membership.isPending()
+                ? quorumOf(members) + " and " + quorumOf(next) + " of an unfinished reconfiguration ("
+                        + ServerLists.names(next.participants()) + ")"
+                : quorumOf(members);
+    }
+
+    private static String quorumOf(Configuration configuration) {
+        int voters = configuration.participants().size();
+        return configuration.groups() == null
                 ? voters / 2 + 1 + " of " + voters + " voters"
                 : "a hierarchical quorum of " + voters + " voters";
     }
 
     private boolean isQuorumAvailable() {
-        return Membership.of(self, members).active().isQuorum(availableVoters::contains);
+        return membership.active().isQuorum(availableVoters::contains);
     }
 
     // --- problems with individual servers ----------------------------------------------------------------------------

@@ -82,6 +82,7 @@ class CoreMetricsTest {
                 0,
                 4,
                 Configuration.standalone(self),
+                Configuration.standalone(self),
                 7,
                 new ClientStats(1, 1, 390, 483, 0, 2.685712, 86, ThrottleFigures.NONE),
                 new IntegrityStatus(EnsembleId.NONE, null, null, new TreeMap<>(), false, List.of(), List.of()),

@@ -106,12 +106,14 @@ public final class ServerHost implements CoreLoop.Owner {
     /**
      * Wires the components without starting them.
      *
+     * @param pending a proposed membership that is not known to be committed, or null
      * @param unlockDirectories releases the data directories once the host has stopped
      * @param keys the TLS keys and certificates
      * @param route redirects connections to other servers; null for no redirection
      */
     public ServerHost(
             ServerConfig config,
+            @Nullable Configuration pending,
             StorageLane lane,
             Runnable unlockDirectories,
             TraceLog traces,
@@ -142,6 +144,9 @@ public final class ServerHost implements CoreLoop.Owner {
                 config, coreLoop, storage.fsyncLatencies(), transfers, journal, metrics, warnings, this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
         this.book = new AddressBook(config.self(), config.members());
+        if (pending != null) {
+            book.replace(config.members(), membersOf(pending));
+        }
         RepeatedWarnings peerWarnings = new RepeatedWarnings(coreLoop);
         this.peerTls = keys.servers() == null || config.isStandalone()
                 ? null
