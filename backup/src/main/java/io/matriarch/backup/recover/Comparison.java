@@ -1,9 +1,7 @@
 package io.matriarch.backup.recover;
 
 import io.matriarch.backup.recover.Survivor.History;
-import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.wire.ServerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +33,13 @@ final class Comparison {
     private final Survivor own;
     private final History ownHistory;
     private final List<Survivor> all = new ArrayList<>();
-    private final Configuration members;
+    private final Membership membership;
 
     /** Compares {@code own}, whose history must be known, with the {@code others}. */
-    Comparison(Survivor own, List<Survivor> others, Configuration members) {
+    Comparison(Survivor own, List<Survivor> others, Membership membership) {
         this.own = own;
         this.ownHistory = Objects.requireNonNull(own.history());
-        this.members = members;
+        this.membership = membership;
         all.add(own);
         others.stream().filter(other -> !other.equals(own)).distinct().forEach(all::add);
     }
@@ -103,19 +101,19 @@ final class Comparison {
     /** Returns the voters whose history was not compared. */
     List<ServerId> missingVoters() {
         Set<ServerId> present = present();
-        return members.participants().stream()
+        return membership.active().voters().stream()
                 .filter(sid -> !present.contains(sid))
                 .toList();
     }
 
     /** Whether the missing voters could have committed a write without any survivor. */
     boolean areMissingVotersAQuorum() {
-        return verifier().isQuorum(missingVoters()::contains);
+        return membership.isQuorumOfEither(missingVoters()::contains);
     }
 
     /** Whether the configuration has no other voter, so that it says nothing about the lost ones. */
     boolean isOnlyVoter() {
-        return members.participants().equals(List.of(Objects.requireNonNull(own.sid())));
+        return membership.active().voters().equals(Set.of(membership.self()));
     }
 
     private Set<ServerId> present() {
@@ -123,12 +121,8 @@ final class Comparison {
                 .filter(this::isComparable)
                 .map(Survivor::sid)
                 .filter(Objects::nonNull)
-                .filter(members::isParticipant)
+                .filter(membership.active()::isVoter)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private QuorumVerifier verifier() {
-        return Membership.of(Objects.requireNonNull(own.sid()), members).ofCommitted();
     }
 
     /** Refuses if the survivors can elect a leader, which loses nothing. */
@@ -141,10 +135,15 @@ final class Comparison {
                                 + " If you removed lost servers from zoo.cfg by hand, add --force, so that"
                                 + " their zxids are not used again.");
             }
-        } else if (verifier().isQuorum(present::contains)) {
+        } else if (membership.active().isQuorum(present::contains)) {
             throw new RefusedException(
                     "The surviving voters (" + RecoveryText.servers(present) + ") are a quorum, so no recovery is"
                             + " needed and nothing is lost. Start them. If they elect no leader, their logs say why.");
+        } else if (!isForced && membership.ofCommitted().isQuorum(present::contains)) {
+            throw new RefusedException("The surviving voters (" + RecoveryText.servers(present)
+                    + ") are a quorum of the old members, but not of those of an unfinished reconfiguration."
+                    + " Start them and the missing voters (" + RecoveryText.servers(missingVoters())
+                    + "). If those are lost for good and no leader is elected, add --force.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
+import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.RestoredTree;
@@ -14,6 +15,7 @@ import io.matriarch.server.internal.host.CoreSetup;
 import io.matriarch.storage.BackupGuard;
 import io.matriarch.storage.ConfigurationFiles;
 import io.matriarch.storage.FileSystem;
+import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.storage.TolerantFileSystem;
 import io.matriarch.wire.EnsembleId;
@@ -79,6 +81,17 @@ final class LocalServer {
     /** Returns the membership before the recovery. */
     Configuration members() {
         return members;
+    }
+
+    /** Reads the quorum rules with which the server would start. A pending configuration that is unreadable only causes a warning. */
+    Membership readMembership() {
+        Configuration pending = null;
+        try {
+            pending = config.isReconfigEnabled() ? configurationFiles.readNext() : null;
+        } catch (StorageException e) {
+            warnings.accept("the members of an unfinished reconfiguration are unknown: " + e.getMessage());
+        }
+        return Membership.of(config.self(), members, pending == null ? members : pending);
     }
 
     /** Returns this server as the only member, which is a participant even if it was an observer. */
@@ -177,7 +190,7 @@ final class LocalServer {
      * Replaces the history with one snapshot in {@code epoch}, without sessions and under a new ensemble ID.
      *
      * @return the directories with the copy of the old history, or null if an earlier run has made that copy
-     * @throws io.matriarch.storage.StorageException if the disk fails
+     * @throws StorageException if the disk fails
      */
     @Nullable
     String recoverDatabase(long epoch) {

@@ -4,6 +4,7 @@ import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.FreshEpoch;
 import io.matriarch.backup.archive.RestorableRange;
 import io.matriarch.backup.recover.Survivor.History;
+import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.storage.FileSystem;
@@ -43,7 +44,11 @@ public final class QuorumRecovery {
     public void run() throws RefusedException, InterruptedException {
         DirectoryLocks locks = server.lock(!settings.isConfirmed());
         try {
-            compareAndRecover(new RunningSurvivors(settings.config(), settings.network()).find(settings.running()));
+            Membership membership = server.readMembership();
+            compareAndRecover(
+                    membership,
+                    new RunningSurvivors(settings.config(), membership.lastSeen(), settings.network())
+                            .find(settings.running()));
         } finally {
             if (locks != null) {
                 locks.close();
@@ -51,7 +56,8 @@ public final class QuorumRecovery {
         }
     }
 
-    private void compareAndRecover(List<Survivor> running) throws RefusedException, InterruptedException {
+    private void compareAndRecover(Membership membership, List<Survivor> running)
+            throws RefusedException, InterruptedException {
         long examinedNanos = System.nanoTime();
         RecoveryText text = new RecoveryText(output);
         StoredSurvivors stored = new StoredSurvivors(server.config());
@@ -64,7 +70,7 @@ public final class QuorumRecovery {
         }
         List<Survivor> survivors = new ArrayList<>(running);
         settings.stored().forEach(location -> survivors.add(stored.other(location)));
-        Comparison comparison = new Comparison(own, survivors, server.members());
+        Comparison comparison = new Comparison(own, survivors, membership);
         text.survivors(comparison);
         comparison.requireNoQuorum(settings.isForced());
         if (!settings.isForced()) {

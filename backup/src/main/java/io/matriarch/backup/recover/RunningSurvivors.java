@@ -4,6 +4,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -17,17 +18,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the other servers that still run: those that the user named, and the members in the configuration. */
+/** Finds the other servers that still run: those that the user named, and the members in the committed or pending configuration. */
 final class RunningSurvivors {
     private static final String EXAMINE_ITS_FILES = "Stop it, and run 'matriarch recover' without --yes on its zoo.cfg";
 
     private final ServerConfig config;
+    private final List<MemberConfig> members;
     private final Network network;
 
-    RunningSurvivors(ServerConfig config, Network network) {
+    RunningSurvivors(ServerConfig config, Configuration lastSeen, Network network) {
         this.config = config;
+        Stream<MemberConfig> added = lastSeen.members().values().stream()
+                .filter(member ->
+                        config.members().stream().noneMatch(known -> known.sid().equals(member.sid())))
+                .map(MemberConfig::of);
+        this.members = Stream.concat(config.members().stream(), added).toList();
         this.network = network;
     }
 
@@ -66,7 +74,7 @@ final class RunningSurvivors {
         HostPort own = config.clientAddress().orElse(null);
         for (MemberConfig member : others()) {
             HostPort client = member.client();
-            boolean hasOwnHost = config.members().stream()
+            boolean hasOwnHost = members.stream()
                     .allMatch(other -> other.equals(member) || !other.host().equals(member.host()));
             if (client != null) {
                 String host = client.host().equals("0.0.0.0") ? member.host() : client.host();
@@ -80,7 +88,7 @@ final class RunningSurvivors {
     }
 
     private List<MemberConfig> others() {
-        return config.members().stream()
+        return members.stream()
                 .filter(member -> !member.sid().equals(config.self()))
                 .toList();
     }
