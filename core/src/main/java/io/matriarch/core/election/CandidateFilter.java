@@ -107,9 +107,11 @@ final class CandidateFilter {
         return verifier.weight(sid) > 0 && election.membership().committed().isParticipant(sid);
     }
 
-    /** Whether this server considers itself a non-voter and has not adopted a candidate yet (ELECTION-3.12). */
+    /** Whether this server knows that it is a non-voter and has not adopted a candidate yet (ELECTION-3.12). */
     private boolean isFree(Vote proposal) {
-        return proposal.isAbstention() && !election.membership().isVoter();
+        return proposal.isAbstention()
+                && !election.membership().isVoter()
+                && !election.membership().isReverted();
     }
 
     /**

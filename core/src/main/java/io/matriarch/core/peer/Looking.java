@@ -392,7 +392,7 @@ final class Looking implements Role {
     }
 
     private Vote ownVote() {
-        if (zab.isObserver()) {
+        if (zab.isObserver() && !zab.membership().isReverted()) {
             return Vote.OF_OBSERVER;
         }
         boolean isTrusted = zab.history().isTrusted();

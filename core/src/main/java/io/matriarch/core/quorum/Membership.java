@@ -23,6 +23,8 @@ public final class Membership {
     private QuorumVerifier ofCommitted;
     private QuorumVerifier ofLastSeen;
     private SortedSet<ServerId> voters;
+    /** The version of a configuration that the data contains but the files have lost; 0 if there is none. */
+    private long lostVersion;
 
     /**
      * Creates the membership.
@@ -108,8 +110,22 @@ public final class Membership {
         return committed.isParticipant(self);
     }
 
+    /**
+     * Compares the files with the configuration version in the data, at startup. A configuration is stored before any data that contains
+     * it, so files that are older or have no version were reverted.
+     */
+    public void foundInData(long version) {
+        lostVersion = version > lastSeen.version() || committed.version() == 0 ? version : 0;
+    }
+
+    /** Whether this server may have acknowledged writes as a voter of a configuration that it no longer knows (ADR 7). */
+    public boolean isReverted() {
+        return lostVersion > committed.version();
+    }
+
     /** Sets the last seen configuration. An older one than before discards the pending reconfiguration. */
     public void see(Configuration proposed) {
+        lostVersion = 0; // it comes from a leader that has completed discovery
         set(committed, proposed.version() > committed.version() ? proposed : committed);
     }
 

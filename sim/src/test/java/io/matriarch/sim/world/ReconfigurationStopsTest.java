@@ -3,14 +3,20 @@ package io.matriarch.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.core.election.Vote;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.ServerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import net.bytebuddy.asm.Advice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * All servers stop at some moment between the request for other members and the end of that change, and are started again (ZAB-14).
@@ -124,6 +130,99 @@ class ReconfigurationStopsTest {
         world.until(() -> world.isAtRest(4));
         assertThat(world.configuration(1).equalsIgnoringVersion(MembersOnDisk.configuration(0, "..pp")))
                 .isTrue();
+    }
+
+    /** Servers 1 and 2 miss the commit. Only the data of server 4 shows that it has been a voter since. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ppp.", "pppo"})
+    void anAddedServerThatLostItsConfigurationFilesKeepsWhatItAcknowledged(String before) {
+        ScriptedWorld world = restartAfterReplacement(before, true);
+        long epoch = world.host(4).peer().status().acceptedEpoch();
+
+        world.runFor(5_000);
+        assertThat(world.isServing(2)).isFalse();
+        assertThat(world.host(4).peer().status().acceptedEpoch()).isEqualTo(epoch);
+
+        world.host(3).start();
+        world.until(() -> world.isAtRest(4));
+        assertWritesSucceed(world, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ppp.", "pppo"})
+    void anAddedServerThatLostItsConfigurationFilesCompletesTheQuorumIfItIsNotAhead(String before) {
+        ScriptedWorld world = restartAfterReplacement(before, false);
+
+        world.until(() -> world.isServing(4) && world.configuration(4).isParticipant(new ServerId(4)));
+        world.runFor(1_000);
+
+        assertWritesSucceed(world, 4);
+    }
+
+    /** Votes can be stale, so discovery alone must protect the writes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ppp.", "pppo"})
+    void aLeaderDoesNotTruncateAnAddedServerThatLostItsConfigurationFiles(String before) {
+        Defect.changes("election.CandidateFilter.isFree", VotesForAnyCandidate.class)
+                .during(() -> {
+                    ScriptedWorld world = restartAfterReplacement(before, true);
+                    long epoch = world.host(4).peer().status().acceptedEpoch();
+
+                    world.runFor(1_000);
+
+                    assertThat(world.host(4).peer().status().acceptedEpoch()).isGreaterThan(epoch);
+                    assertThat(world.isServing(2)).isFalse();
+                });
+    }
+
+    static final class VotesForAnyCandidate {
+        @Advice.OnMethodExit
+        @SuppressWarnings("UnusedVariable")
+        static void exit(@Advice.Argument(0) Vote proposal, @Advice.Return(readOnly = false) boolean isFree) {
+            isFree = proposal.isAbstention();
+        }
+    }
+
+    /** Replaces server 1 with server 4, reverts the files of server 4, and restarts all servers except the leader. */
+    private static ScriptedWorld restartAfterReplacement(String before, boolean isCommitted) {
+        ScriptedWorld world = begin(1, new MembershipPattern(before, ".ppp"), WorldParts.CORRECT);
+        assertThat(world.isLeading(3)).isTrue();
+        Configuration first = MembersOnDisk.configuration(0, before);
+        world.reconfigure(3, MembersOnDisk.configuration(0, ".ppp"));
+        for (int step = 0; step < LONGEST_MICROS && !hasSeenChange(world, 1, 2); step++) {
+            world.runMicros(10);
+        }
+        world.cutOneWay(3, 1);
+        world.cutOneWay(3, 2);
+        if (!isCommitted) {
+            IntStream.of(1, 2, 4).forEach(sid -> world.cutOneWay(sid, 3));
+        }
+        world.runFor(20);
+        assertThat(hasSeenChange(world, 1, 2)).isTrue();
+        world.host(1).stop();
+        world.host(2).stop();
+        if (isCommitted) {
+            world.until(() -> world.isServing(4));
+            assertWritesSucceed(world, 3);
+        }
+        world.host(3).stop();
+        world.host(4).stop();
+        world.heal();
+        MembersOnDisk.write(world.host(4), before.endsWith("o") ? first : MembersOnDisk.ofJoiner(first, 4), null);
+        IntStream.of(1, 2, 4).forEach(sid -> world.host(sid).start());
+        return world;
+    }
+
+    private static boolean hasSeenChange(ScriptedWorld world, int... sids) {
+        return IntStream.of(sids)
+                .mapToObj(sid -> world.host(sid).peer().status())
+                .allMatch(status -> !status.lastSeenConfiguration().equals(status.configuration()));
+    }
+
+    private static void assertWritesSucceed(ScriptedWorld world, int sid) {
+        ScriptedWriter writer = world.writer(sid, 3);
+        world.until(writer::isOver);
+        assertThat(writer.acknowledged()).isEqualTo(3);
     }
 
     /** The members serve, and whoever is to join follows them. */

@@ -2,6 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.AckEpoch;
@@ -110,6 +111,7 @@ final class VoterSupport {
     private boolean mayBeCut(LearnerLink link, long reportedEpoch) {
         return reportedEpoch == historyEpoch
                 && isVoter(link)
+                && !link.has(Capabilities.REVERTED)
                 && !membership.committed().isParticipant(link.sid);
     }
 

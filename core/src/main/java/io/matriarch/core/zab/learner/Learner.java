@@ -112,6 +112,7 @@ public final class Learner implements ZabRole {
                 : zab.history().identity().id();
         int capabilities = zab.capabilities()
                 | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
+                | (zab.membership().isReverted() ? Capabilities.REVERTED : 0)
                 | (zab.isEmpty() ? Capabilities.EMPTY : 0);
         LearnerInfo us =
                 new LearnerInfo(zab.self(), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble);

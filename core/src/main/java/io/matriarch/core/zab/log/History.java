@@ -92,6 +92,9 @@ public final class History {
         this.appliedCount = recovered.replayedCount();
         this.appliedBytes = recovered.replayedBytes();
         this.recentCommits = windowOf(recovered);
+        if (configurations.mayChange()) {
+            configurations.membership().foundInData(MemberEvidence.configurationVersion(recovered.tree()));
+        }
     }
 
     /** The zxid of the last log entry, or of the installed snapshot if nothing was logged since. */

@@ -2,17 +2,19 @@ package io.matriarch.core.zab.log;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.Recovered;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.session.SessionIds;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.txn.Txn;
 import java.util.stream.Stream;
 
 /**
- * Finds the traces of an ensemble in a history whose files look standalone (ZAB-22). The files of an older release do so if its election
- * journal was deleted or was not copied.
+ * Finds the traces of an ensemble in a history whose files were reverted (ADR 7) or look standalone (ZAB-22). The files of an older release
+ * look standalone if its election journal was deleted or was not copied.
  */
 public final class MemberEvidence {
     private MemberEvidence() {}
@@ -20,14 +22,24 @@ public final class MemberEvidence {
     /** Returns the recovered mark, unless it is a guess that the data contradicts. Call it before the tree shows the current members. */
     static StandaloneMark checkedMark(Recovered recovered) {
         StandaloneMark mark = recovered.origin().mark();
-        boolean isWrong = mark.isGuessed() && (listsMembers(recovered.tree()) || hasSessionOfMember(recovered));
+        boolean isWrong =
+                mark.isGuessed() && (listsPeers(configurationText(recovered.tree())) || hasSessionOfMember(recovered));
         return isWrong ? StandaloneMark.NONE : mark;
     }
 
-    private static boolean listsMembers(DataTree tree) {
+    /** The version of the configuration in a recovered tree; 0 if it has none. Call it before the tree shows the current members. */
+    static long configurationVersion(DataTree tree) {
+        try {
+            return Configuration.versionIn(configurationText(tree));
+        } catch (MalformedException e) {
+            return 0; // a client with the permission can write anything to the znode
+        }
+    }
+
+    private static String configurationText(DataTree tree) {
         Znode config = tree.find(DataTree.CONFIG);
         Bytes text = config == null ? null : config.data();
-        return text != null && listsPeers(text.asUtf8());
+        return text == null ? "" : text.asUtf8();
     }
 
     /** Whether the text of a configuration has more than one server. */
