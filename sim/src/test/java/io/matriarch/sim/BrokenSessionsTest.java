@@ -1,8 +1,10 @@
 package io.matriarch.sim;
 
+import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RequestDefects;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
+import net.bytebuddy.asm.Advice;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +27,21 @@ class BrokenSessionsTest {
         DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ANSWER)
                 .isCaught(Defect.answers("request.service.RequestForwarder.createsEphemeral", false));
+    }
+
+    @Test
+    void aLeaderThatIgnoresReportedActivityIsCaught() {
+        DefectAssertions.in(Focus.SESSIONS)
+                .by(Invariant.SESSION_EXPIRY)
+                .isCaught(Defect.changes("session.SessionTracker.touch", IgnoresActivity.class));
+    }
+
+    static final class IgnoresActivity {
+        @Advice.OnMethodEnter
+        @SuppressWarnings("UnusedVariable")
+        static void enter(@Advice.Argument(value = 0, readOnly = false) Now now) {
+            now = new Now(now.nanos() - 3_600_000_000_000L, now.wallMillis());
+        }
     }
 
     /** Two servers would answer for it. */

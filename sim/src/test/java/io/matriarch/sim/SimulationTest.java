@@ -152,6 +152,14 @@ class SimulationTest {
         }
     }
 
+    /** ZAB-R37: a stalled leader expires two sessions, and reads a report of the second while its closeSession waits. */
+    @Test
+    void activityThatIsReportedAfterAnExpiryIsNoViolation() {
+        SimulationReport report =
+                SimulationRunner.run(SimulationOptions.of(1, 934_157_487), WorldParts.CORRECT, SimulationProgress.NONE);
+        assertThat(report.failures()).isEmpty();
+    }
+
     /** ELECTION-3.5, ELECTION-3.8: whoever sees it lets an Apache server forget two voters that were only proposed to it. */
     @Test
     void anApacheServerThatAProposalLocksOutIsLetInAgain() {

@@ -25,6 +25,10 @@ public final class ExpiryChecks {
     private final Map<Long, Integer> timeouts;
     private final Map<Long, Long> touchedNanos = new HashMap<>();
     private final Set<LinkId> hungUp = new HashSet<>();
+
+    /** Sessions whose activity was reported only after their timeout. Their closeSession may already wait for its round (ZAB-R37). */
+    private final Set<Long> reportedLate = new HashSet<>();
+
     private long leadingSinceNanos;
 
     /** {@code timeouts} maps sessions to their timeouts and is shared by all servers of a run. */
@@ -37,6 +41,7 @@ public final class ExpiryChecks {
     public void leads(long localNanos) {
         touchedNanos.clear();
         hungUp.clear();
+        reportedLate.clear();
         leadingSinceNanos = localNanos;
     }
 
@@ -47,7 +52,14 @@ public final class ExpiryChecks {
 
     /** Records activity of this session on the leader. */
     public void touched(long sessionId, long localNanos) {
+        if (silentMillis(sessionId, localNanos) >= timeouts.getOrDefault(sessionId, Integer.MAX_VALUE)) {
+            reportedLate.add(sessionId);
+        }
         touchedNanos.put(sessionId, localNanos);
+    }
+
+    private long silentMillis(long sessionId, long localNanos) {
+        return (localNanos - touchedNanos.getOrDefault(sessionId, leadingSinceNanos)) / NANOS_PER_MILLI;
     }
 
     /** Records that the leader closed this connection. Unprocessed messages on it do not count as activity (seed 30039369). */
@@ -68,16 +80,16 @@ public final class ExpiryChecks {
             timeouts.putIfAbsent(header.clientId(), create.timeoutMillis());
         }
         if (header.type() == OpCode.CLOSE_SESSION && header.cxid() == 0) {
-            long since = touchedNanos.getOrDefault(header.clientId(), leadingSinceNanos);
-            long silentMillis = (localNanos - since) / NANOS_PER_MILLI;
+            long silentMillis = silentMillis(header.clientId(), localNanos);
             int timeoutMillis = timeouts.getOrDefault(header.clientId(), 0);
             require(
-                    silentMillis >= timeoutMillis,
+                    silentMillis >= timeoutMillis || reportedLate.contains(header.clientId()),
                     Invariant.SESSION_EXPIRY,
                     () -> "server " + sid + " expires session " + Hex.of(header.clientId()) + " " + silentMillis
                             + " ms after its last activity; its timeout is " + timeoutMillis + " ms");
         } else if (header.type() != OpCode.ERROR) {
             touched(header.clientId(), localNanos);
+            reportedLate.remove(header.clientId()); // an accepted write shows that it has not expired
         }
     }
 }
