@@ -163,20 +163,10 @@ class WaitingServerTest {
     @Test
     void aServerThatAnUnfinishedReconfigurationNeedsIsNamed() throws Exception {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3), ports.voter(4));
-        List<String> lines = members.stream()
-                .map(one -> "server." + one.sid() + "=127.0.0.1:" + one.quorumPort() + ":" + one.electionPort())
-                .toList();
+        List<String> lines = linesOf(members);
         for (int sid = 1; sid <= 2; sid++) {
-            Path data = Files.createDirectories(dir.resolve("data" + sid));
-            Files.writeString(data.resolve("myid"), sid + "\n");
-            Path zooCfg = Files.writeString(
-                    dir.resolve(sid + ".cfg"),
-                    "dataDir=" + data + "\nclientPortAddress=127.0.0.1\nclientPort=" + ports.next()
-                            + "\ninitLimit=10\nsyncLimit=5\nreconfigEnabled=true\nadmin.enableServer=false\n"
-                            + String.join("\n", lines.subList(0, 3)));
-            Files.writeString(Path.of(zooCfg + ".dynamic.next"), String.join("\n", lines) + "\nversion=100000005");
-            BlockingQueue<TraceEvent> events = new LinkedBlockingQueue<>();
-            started.add(new Told(MatriarchServer.start(ServerConfig.load(zooCfg), events::add), events));
+            Files.writeString(dir.resolve(sid + ".cfg.dynamic.next"), String.join("\n", lines) + "\nversion=100000005");
+            startReconfigurable(sid, String.join("\n", lines.subList(0, 3)));
         }
 
         assertThat(started.get(0).reportWith("servers 1, 2 are"))
@@ -184,6 +174,35 @@ class WaitingServerTest {
                         "no leader: 2 of 3 voters and 3 of 4 voters of an unfinished reconfiguration (1, 2, 3, 4) are needed")
                 .contains("About server 4: " + address(members.get(3)) + " refuses connections")
                 .doesNotContain("do not agree");
+    }
+
+    @Test
+    void aNonMemberIsNotToldToStopWhileThereIsNoLeader() throws Exception {
+        List<String> lines = linesOf(List.of(ports.voter(1), ports.voter(2), ports.voter(3), ports.voter(4)));
+        startReconfigurable(
+                1, "dynamicConfigFile=" + Files.write(dir.resolve("1.cfg.dynamic.100000000"), lines.subList(0, 3)));
+        startReconfigurable(4, String.join("\n", lines));
+
+        assertThat(started.get(1).reportWith("does not include this server"))
+                .contains("keep it running")
+                .doesNotContain("stop it");
+    }
+
+    private static List<String> linesOf(List<MemberConfig> members) {
+        return members.stream()
+                .map(one -> "server." + one.sid() + "=127.0.0.1:" + one.quorumPort() + ":" + one.electionPort())
+                .toList();
+    }
+
+    private void startReconfigurable(int sid, String members) throws IOException {
+        Path data = Files.createDirectories(dir.resolve("data" + sid));
+        Files.writeString(data.resolve("myid"), sid + "\n");
+        Path zooCfg = Files.writeString(
+                dir.resolve(sid + ".cfg"),
+                "dataDir=" + data + "\nclientPortAddress=127.0.0.1\nclientPort=" + ports.next()
+                        + "\ninitLimit=10\nsyncLimit=5\nreconfigEnabled=true\nadmin.enableServer=false\n" + members);
+        BlockingQueue<TraceEvent> events = new LinkedBlockingQueue<>();
+        started.add(new Told(MatriarchServer.start(ServerConfig.load(zooCfg), events::add), events));
     }
 
     @Test

@@ -99,7 +99,7 @@ public final class EnsembleWarnings {
             if (!ensemble.isMember(server) && !server.isStandalone()) {
                 found.add(server.name() + " is not a member of this ensemble"
                         + (server.failure() == null
-                                ? ": stop it if it was removed, or add it with reconfig"
+                                ? adviceForNonMember(server)
                                 : " and did not respond: remove it from the list of servers"));
             } else if (server.failure() != null) {
                 found.add(server.name() + " did not respond: " + server.failure());
@@ -112,6 +112,13 @@ public final class EnsembleWarnings {
             found.add(unasked + ": add " + (isOne ? "its client address" : "their client addresses")
                     + " to --servers, or use --config");
         }
+    }
+
+    private static String adviceForNonMember(ServerReport server) {
+        return ": stop it if it was removed, or add it with reconfig"
+                + (server.isServing()
+                        ? ""
+                        : "; if it was being added, keep it running, because an election may need its vote");
     }
 
     private void server(ServerReport server, @Nullable ServerReport leader) {

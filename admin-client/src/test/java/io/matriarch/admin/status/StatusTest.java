@@ -98,6 +98,16 @@ class StatusTest {
     }
 
     @Test
+    void aNonMemberWithoutALeaderMayBeNeeded() {
+        assertThat(concerns(synchronizing(1), synchronizing(4)))
+                .anyMatch(concern ->
+                        concern.startsWith("server 4 is not a member") && concern.contains("keep it running"));
+        assertThat(concerns(leading(3, ZXID), following(4, ZXID)))
+                .contains(
+                        "server 4 is not a member of this ensemble: stop it if it was removed, or add it with reconfig");
+    }
+
+    @Test
     void noResponseIsNotAnOutage_andAStandaloneServerIsHealthy() {
         EnsembleReport silent = new EnsembleReport(List.of(down(1)), null);
         assertThat(Headline.of(silent)).isEqualTo("No server responded: the state of the ensemble is unknown");

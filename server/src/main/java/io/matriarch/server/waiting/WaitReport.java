@@ -181,7 +181,10 @@ final class WaitReport {
 
     private String count() {
         if (members.member(self) == null) {
-            return "the committed configuration does not include this server; add it with 'reconfig', or stop it";
+            return "the committed configuration does not include this server; "
+                    + (leaderOfOthers() == null
+                            ? "if it was being added, keep it running, because the election may need its vote"
+                            : "add it with 'reconfig', or stop it");
         }
         ServerId leader = leaderOfOthers();
         if (leader != null) {
