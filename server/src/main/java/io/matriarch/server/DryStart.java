@@ -5,6 +5,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.ObservedLoader;
 import io.matriarch.server.internal.disk.StableLogFileSystem;
 import io.matriarch.server.internal.disk.StorageSetup;
+import io.matriarch.server.internal.host.CoreSetup;
 import io.matriarch.server.internal.host.MisplacedData;
 import io.matriarch.server.internal.host.StartupException;
 import io.matriarch.server.internal.host.StopReason;
@@ -64,7 +65,7 @@ public record DryStart(
             notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
             StorageLane lane = StorageLane.open(files, StorageSetup.options(config), loader);
             MatriarchServer.refuseLoneServerWithoutDatabase(config, lane);
-            readMembers(config, files);
+            readMembers(config, files, notices);
             notices.addAll(lane.notices());
             lane.close();
             return new DryStart(null, 0, notices, summary(loader.recovered()));
@@ -77,12 +78,13 @@ public record DryStart(
         }
     }
 
-    private static void readMembers(ServerConfig config, FileSystem files) {
+    private static void readMembers(ServerConfig config, FileSystem files, List<String> notices) {
         if (config.isReconfigEnabled() && !config.isStandalone()) {
             String zooCfg = config.configFile().orElseThrow().toString();
             ConfigurationFiles kept = new ConfigurationFiles(files, zooCfg, config.self());
             kept.readAgreed();
             kept.readNext();
+            kept.ignoredVotersWarning(CoreSetup.configuration(config)).ifPresent(notices::add);
         }
     }
 

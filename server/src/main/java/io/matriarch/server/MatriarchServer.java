@@ -232,6 +232,7 @@ public final class MatriarchServer implements AutoCloseable {
         String zooCfg = config.configFile().map(Path::toString).orElseThrow();
         ConfigurationFiles kept = new ConfigurationFiles(files, zooCfg, config.self());
         lane.keepConfigurationIn(kept);
+        kept.ignoredVotersWarning(named).ifPresent(warning -> LOG.warn("server {}: {}", config.self(), warning));
         try {
             Configuration agreed = kept.readAgreed();
             Configuration committed = agreed != null && agreed.member(config.self()) == null ? agreed : named;

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,36 @@ public final class ConfigurationFiles {
             return agreed == null ? null : agreed.withVersion(versionIn(named));
         } catch (IOException e) {
             throw new StorageException("reading " + configFile + " failed: " + e, e);
+        }
+    }
+
+    /**
+     * Returns a warning if the newest dynamic file is newer than {@code used} and has other voters. Compat: zoo.cfg still decides, because
+     * operators edit it to override the membership.
+     */
+    public Optional<String> ignoredVotersWarning(Configuration used) {
+        try {
+            String prefix = StoredFile.at(configFile).name() + DYNAMIC;
+            long newest = files.list(directory).stream()
+                    .filter(name -> name.startsWith(prefix))
+                    .mapToLong(ConfigurationFiles::versionIn)
+                    .max()
+                    .orElse(0);
+            boolean isRecovered = used.members().size() == 1 && files.exists(configFile + FORMER);
+            if (newest <= used.version() || isRecovered) {
+                return Optional.empty();
+            }
+            String path = configFile + DYNAMIC + Long.toHexString(newest);
+            Configuration ignored = Configuration.parse(agreedText(path));
+            if (ignored.participants().equals(used.participants())) {
+                return Optional.empty();
+            }
+            return Optional.of(configFile + " has the voters " + used.participants()
+                    + ", but the last committed voters are "
+                    + ignored.participants() + "; outdated voters can elect a second leader and lose writes."
+                    + " Unless this is intended, replace its members with dynamicConfigFile=" + path + " and restart");
+        } catch (IOException | MalformedException e) {
+            return Optional.empty(); // an unused file must not prevent the start
         }
     }
 
