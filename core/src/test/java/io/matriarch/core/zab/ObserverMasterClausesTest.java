@@ -5,7 +5,6 @@ import static io.matriarch.core.peer.Entries.entry;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.core.database.Database;
 import io.matriarch.core.peer.Entries;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
@@ -13,9 +12,8 @@ import io.matriarch.core.peer.ScriptedClient;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
-import io.matriarch.core.port.Recovered;
+import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.leader.SessionRoutes;
-import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Forwarding;
 import io.matriarch.wire.Bytes;
@@ -375,9 +373,7 @@ class ObserverMasterClausesTest {
 
     @Test
     void pathsOfSessionsThatNeverWereAreForgotten() {
-        DurabilityGate gate = new DurabilityGate(effect -> {});
-        Recovered recovered = new MemoryDisk().recovered();
-        History history = new History(gate, new Database(recovered.tree()), null, recovered, ReplicationConfig.DEFAULT);
+        History history = ZabFixture.zab(effect -> {}, new Now(0, 0)).history();
         SessionRoutes paths = new SessionRoutes(history);
         for (long id = 0; id < 3L * SessionRoutes.MAX_UNKNOWN; id++) {
             paths.setOwner(id, null);
