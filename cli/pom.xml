@@ -10,6 +10,10 @@
   <name>Matriarch :: cli</name>
   <description>bin/matriarch and its subcommands</description>
 
+  <properties>
+    <test.perCpu>2</test.perCpu>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-sim</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
