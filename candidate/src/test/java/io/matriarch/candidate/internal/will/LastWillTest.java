@@ -10,6 +10,7 @@ import com.sun.jdi.connect.Connector;
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.LastWill;
+import io.matriarch.candidate.Polling;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -230,10 +233,13 @@ class LastWillTest {
 
     /** Only one signal that waits for a process means that it will die. */
     @Test
+    @EnabledOnOs(OS.LINUX)
     void pausedLeaderWithOtherSignalsPending_keepsItsSession() throws Exception {
         Process leader = leader();
         ProcessHandle witness = witnessOf(leader, -1);
         signal("STOP", leader.pid());
+        // SIGUSR1 kills the leader unless all its threads have stopped, and a thread stops only when it gets a CPU.
+        Polling.until(() -> isStopped(leader));
         signal("USR1", leader.pid());
         signal("USR2", leader.pid());
         signal("USR1", witness.pid());
@@ -242,6 +248,18 @@ class LastWillTest {
         String place = place();
         leader.destroyForcibly();
         awaitEnd(place);
+    }
+
+    private static boolean isStopped(Process process) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+            return threads.allMatch(thread -> {
+                try {
+                    return Files.readString(thread.resolve("stat")).contains(") T ");
+                } catch (IOException exited) {
+                    return false;
+                }
+            });
+        }
     }
 
     @Test
