@@ -96,7 +96,9 @@ final class VerifyReport implements Verification.Listener {
                             shadow.comparedCount()));
         } else {
             print(
-                    "digest: the leader sends none (disabled, or ZooKeeper before 3.6)",
+                    shadow.withoutDigestCount() == 0
+                            ? "digest: not compared, because no transaction arrived from the leader"
+                            : "digest: the leader sends none (disabled, or ZooKeeper before 3.6)",
                     fields("kind", "digest", "equal", null, "withoutDigest", shadow.withoutDigestCount()));
         }
     }

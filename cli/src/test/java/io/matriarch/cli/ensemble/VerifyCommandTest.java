@@ -107,7 +107,23 @@ class VerifyCommandTest {
     void nothingToCompareIsNotEqual() throws Exception {
         try (FakeLeader leader = FakeLeader.of(history(), List.of())) {
             assertThat(verify("--config", leader.config(directory))).isEqualTo(2);
-            assertThat(out.toString()).contains("the leader sends none", "no client address is known", "not verified");
+            assertThat(out.toString())
+                    .contains("no transaction", "no client address is known", "not verified")
+                    .doesNotContain("disabled");
+        }
+    }
+
+    @Test
+    void transactionWithoutADigest_showsThatDigestsAreDisabled() throws Exception {
+        Zxid zxid = Zxid.of(2, 1);
+        Txn txn = new Txn(
+                new TxnHeader(1, 1, zxid, 1_000, OpCode.CREATE),
+                new CreateTxn("/a", Bytes.utf8("x"), Acl.OPEN, false, 1),
+                null);
+        QuorumPacket inform = QuorumPacket.of(PacketType.INFORM, zxid.value(), txn.encode());
+        try (FakeLeader leader = FakeLeader.of(history(), List.of(inform))) {
+            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(2);
+            assertThat(out.toString()).contains("disabled", "not verified").doesNotContain("no transaction");
         }
     }
 
