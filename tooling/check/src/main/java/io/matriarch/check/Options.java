@@ -28,7 +28,8 @@ final class Options {
                               (default: .release-check in the repository).
 
             Instead of running tests:
-              --prepare       Download the tools, and list what is missing.
+              --prepare       Download the tools, and list what is missing. For the part
+                              'upgrades', this builds the released commits.
               --report        Print the results so far.
               --list          Print each part with its estimate, limit and command.
               -h, --help      Print this help.

@@ -52,6 +52,9 @@ final class PartRunner {
         checkout.acquire();
         OptionalInt exitCode = execute(part, "1", output, () -> {});
         checkout.release();
+        if (exitCode.isEmpty() && isCanceled.getAsBoolean()) {
+            return List.of(Verdict.INTERRUPTED.note());
+        }
         List<String> gaps = Files.readAllLines(output.resolve(GAPS));
         return gaps.isEmpty() && exitCode.orElse(1) != 0 ? List.of("failed; see " + output.resolve(Attempt.LOG)) : gaps;
     }
@@ -62,7 +65,7 @@ final class PartRunner {
         checkout.acquire();
         long startNanos = System.nanoTime();
         // This record, or that of the first failure, remains if the runner is killed.
-        record(output, Verdict.INTERRUPTED, 0, startNanos, seed);
+        record(output, Verdict.STARTED, 0, startNanos, seed);
         FailureScanner failures = new FailureScanner(part, log);
         OptionalInt exitCode = execute(part, seed, output, () -> {
             if (failures.scan()) {

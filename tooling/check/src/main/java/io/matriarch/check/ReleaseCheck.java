@@ -91,8 +91,7 @@ public final class ReleaseCheck {
             if (!System.getProperty("os.name").equals("Linux")) {
                 throw new IllegalArgumentException("The parts require Linux. On this system, run 'mvn verify'.");
             }
-            Path lockFile = Files.createDirectories(options.directory).resolve("lock");
-            try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel lock = openLock(options.directory)) {
                 if (lock.tryLock() == null) {
                     throw new IllegalArgumentException(
                             "Another run is using " + options.directory + ": wait for it, or choose another --dir.");
@@ -108,6 +107,15 @@ public final class ReleaseCheck {
         out.print(results.table(selected, false));
         err.println("All " + all.size() + " parts, with their logs: " + results.writeTable(all));
         return exitCode(selected, results);
+    }
+
+    private static FileChannel openLock(Path directory) {
+        try {
+            Path file = Files.createDirectories(directory).resolve("lock");
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Cannot write to " + directory + ": choose another --dir.", e);
+        }
     }
 
     private int prepare(List<Part> parts, PartRunner runner) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import java.util.List;
 
 /** The status of an attempt, with its reason. */
 record Verdict(Status status, String note) {
+    static final Verdict STARTED = new Verdict(Status.NOT_RUN, "running, unless the runner was killed");
     static final Verdict INTERRUPTED = new Verdict(Status.NOT_RUN, "interrupted");
 
     /** The exit code with which suites.sh reports a missing prerequisite. */

@@ -55,6 +55,7 @@ class PartProcessesTest {
                     .hasSize(4)
                     .allMatch(PartProcessesTest::isRunning);
             assertThat(repository.run().err()).contains("Another run");
+            assertThat(repository.run("--report").row("a")).contains("running").doesNotContain("interrupted");
         } finally {
             runner.destroy();
         }
@@ -83,6 +84,25 @@ class PartProcessesTest {
         assertThat(repository.run("--again").row("a"))
                 .startsWith("| a | failed")
                 .contains("the first case");
+    }
+
+    @Test
+    void interruptedPreparation_isNotReportedAsAFailure() throws Exception {
+        var repository = new FakeRepository(directory, part("a", "hang"));
+        ProcessBuilder launcher = repository.launcher();
+        launcher.command().add("--prepare");
+        Process runner = launcher.start();
+        try {
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
+        } finally {
+            runner.destroy();
+        }
+        runner.waitFor();
+        assertThat(directory.resolve("output"))
+                .content()
+                .contains("interrupted")
+                .doesNotContain("failed");
     }
 
     private static boolean isRunning(String pid) {

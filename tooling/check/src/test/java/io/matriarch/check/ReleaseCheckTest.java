@@ -157,6 +157,14 @@ class ReleaseCheckTest {
     }
 
     @Test
+    void directoryThatCannotBeCreated_namesTheOption() throws Exception {
+        Path below = Files.createFile(directory.resolve("file")).resolve("below");
+        Run run = new FakeRepository(directory, part("a", "pass")).run("--dir", below.toString());
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains(below.toString(), "--dir");
+    }
+
+    @Test
     void invalidArgumentIsNamed_andNothingRuns() throws Exception {
         var repository = new FakeRepository(directory, part("a", "pass"));
         for (String line : List.of(
