@@ -65,7 +65,10 @@ def release(options: argparse.Namespace, secrets: dict[str, str]) -> None:
     if key:
         key.check_usable()
     output = (options.output or ROOT / "target/release").resolve() / inputs.version
-    output.parent.mkdir(parents=True, exist_ok=True)
+    try:
+        output.parent.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise UsageError(f"Cannot create the directory {output.parent}: {error.strerror}. Choose another --output.") from None
     with open(f"{output}.lock", "ab") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -48,6 +48,13 @@ class ArgumentsTest(unittest.TestCase):
         self.assert_rejected("missing", "--downloads", WORK / "missing")
         self.assert_rejected("--repository", "--repository", "")
 
+    def test_output_that_is_not_a_directory(self):
+        file = new_directory() / "file"
+        file.write_text("kept")
+        for output in (file, file / "below"):
+            self.assertIn("--output", release("--output", output, status=2))
+        self.assertEqual("kept", file.read_text())
+
     def test_destination_urls(self):
         # Calls only the parser, so that a broken check cannot cause a request.
         self.assertRaisesRegex(UsageError, "--trial", open_destination, "repository", "https://host.invalid", {}, True)
