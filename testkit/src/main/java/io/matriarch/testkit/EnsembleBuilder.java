@@ -105,7 +105,7 @@ public final class EnsembleBuilder {
 
     /**
      * Creates the ensemble without starting it. Start each server with {@link TestServer#start}. A server's ports are reserved until it
-     * starts.
+     * starts, and on Linux until the ensemble is closed.
      */
     public TestEnsemble build() {
         Path parent = directory == null ? temporaryDirectory() : directory;
@@ -136,7 +136,7 @@ public final class EnsembleBuilder {
                 ensemble.awaitServing(TIMEOUT);
                 return ensemble;
             } catch (ServerStartException e) {
-                // Another process may have taken a port after it was released and before the server bound it.
+                // Except on Linux, a port is released before the server binds it, so another process can take it.
                 ensemble.close();
                 if (attempt == ATTEMPTS) {
                     throw e;

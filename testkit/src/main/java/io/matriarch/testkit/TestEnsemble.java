@@ -86,7 +86,7 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     /**
-     * Creates servers 1 to {@code size} without starting them. Start each with {@link TestServer#start}; its ports are reserved until then.
+     * Creates servers 1 to {@code size} without starting them. Start each with {@link TestServer#start}; its ports are already reserved.
      * Connections are direct, so link faults cannot be injected.
      *
      * @param directory the parent of the servers' data directories, which is kept after {@link #close}
@@ -353,7 +353,7 @@ public final class TestEnsemble implements AutoCloseable {
     /** Kills all servers and deletes their data, unless the caller provided the directory. */
     @Override
     public void close() {
-        servers.forEach(TestServer::kill);
+        servers.forEach(TestServer::close);
         wiring.close();
         cleanUp.run();
     }

@@ -32,7 +32,7 @@ public final class TestServer {
             @Nullable Link clients,
             @Nullable Route route) {}
 
-    /** Creates a stopped server. {@code ports} stay reserved until it starts. */
+    /** Creates a stopped server. {@link #close} releases its {@code ports}. */
     TestServer(
             ServerConfig config,
             LoopbackPortReservation ports,
@@ -123,17 +123,24 @@ public final class TestServer {
     public synchronized void start() {
         if (running == null) {
             transcript.note("server " + sid() + " starts");
-            ports.close();
+            ports.admitServer();
             running = MatriarchServer.startThrough(place.route, config, listener);
         }
     }
 
     /** Kills the server, like {@code kill -9}: its sockets close and it writes nothing more. */
     public synchronized void kill() {
-        ports.close();
+        ports.admitServer();
         MatriarchServer server = leave("is killed");
         if (server != null) {
             server.kill();
+        }
+    }
+
+    /** Kills the server and releases its ports. */
+    synchronized void close() {
+        try (ports) {
+            kill();
         }
     }
 
