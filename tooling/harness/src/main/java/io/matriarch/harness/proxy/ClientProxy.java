@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,9 @@ public final class ClientProxy implements AutoCloseable {
     private static final int NO_XID = Integer.MIN_VALUE;
     private static final int REQUEST_SESSION_OFFSET = 16;
     private static final int RESPONSE_SESSION_OFFSET = 8;
+
+    /** Above any reply, and below any four-letter word that is read as a length. */
+    private static final int MAX_FRAME_BYTES = 256 << 20;
 
     /** A connect response with a timeout of zero, which means that the session has expired. */
     private static final byte[] EXPIRED = ByteBuffer.allocate(37).putInt(16, 16).array();
@@ -155,7 +159,12 @@ public final class ClientProxy implements AutoCloseable {
     }
 
     private static byte[] read(DataInputStream in) throws IOException {
-        byte[] frame = new byte[in.readInt()];
+        int length = in.readInt();
+        if (length < 0 || length > MAX_FRAME_BYTES) {
+            // Another test's server can still dial a port that it has lost to this proxy.
+            throw new ProtocolException("invalid frame length " + length);
+        }
+        byte[] frame = new byte[length];
         in.readFully(frame);
         return frame;
     }

@@ -12,10 +12,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class ClientProxyTest {
@@ -48,6 +52,28 @@ class ClientProxyTest {
         client.send(CONNECT.encode());
         server.send(Bytes.wrap(server.read()));
         assertThat(client.read()).isEqualTo(CONNECT.encode().toByteArray());
+    }
+
+    /** The election protocol starts with -1. The other value is "ruok". */
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0x72756f6b})
+    void otherProtocol_isDisconnectedWithoutAnUncaughtException(int length) throws Exception {
+        List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+        Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> uncaught.add(thrown));
+        try {
+            client.sendRaw(fields -> fields.writeInt(length));
+            assertThat(client.receive()).isNull();
+            proxy.close();
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().equals("tcp-proxy")) {
+                    thread.join();
+                }
+            }
+        } finally {
+            Thread.setDefaultUncaughtExceptionHandler(before);
+        }
+        assertThat(uncaught).isEmpty();
     }
 
     @Test
