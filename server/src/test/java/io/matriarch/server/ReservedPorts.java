@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Ports of the loopback address that nobody else gets while a test runs: each has a socket that does not listen, so that a dial is
@@ -21,7 +22,12 @@ final class ReservedPorts implements AutoCloseable {
         socket.setReuseAddress(true);
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         sockets.add(socket);
-        return socket.getLocalPort();
+        int port = socket.getLocalPort();
+        if (!OS.LINUX.isCurrentOs()) {
+            // Only Linux lets a server listen on a port that another socket has bound.
+            socket.close();
+        }
+        return port;
     }
 
     /** A voter with two ports of its own. */
