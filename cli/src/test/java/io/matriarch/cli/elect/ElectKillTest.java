@@ -158,12 +158,13 @@ class ElectKillTest {
         assertNextLeadsAlone("/ended");
     }
 
+    /** The command also handles SIGTERM, because elect's stop signal can arrive before the shell has run its trap for SIGINT. */
     @Test
     void interruptedAtATerminal_letsAllEndInTheirOwnWay_andPassesTheCommandsStatusOn() throws Exception {
         RunningElect elect = elect(
                 "/interrupted",
                 "sh -c 'trap \"\" INT; trap \"echo child ends; exit\" TERM; echo process $$; while :; do sleep 0.1;"
-                        + " done' & trap 'exit 6' INT; echo process $$; while :; do sleep 0.1; done");
+                        + " done' & trap : TERM; trap 'exit 6' INT; echo process $$; while :; do sleep 0.1; done");
         awaitFamily(elect, 2);
         String toAllAtOnce = "kill -INT -" + elect.process().pid();
         assertThat(new ProcessBuilder("/bin/sh", "-c", toAllAtOnce).start().waitFor())
