@@ -72,14 +72,7 @@ class PartProcessesTest {
     @Test
     void failureInTheLog_survivesAnInterruption() throws Exception {
         var repository = new FakeRepository(directory, part("a", "fail_then_hang"));
-        Process runner = repository.launcher().start();
-        try {
-            await().atMost(Duration.ofMinutes(2))
-                    .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
-        } finally {
-            runner.destroy();
-        }
-        runner.waitFor();
+        interruptWhenStarted(repository.launcher());
         repository.fix();
         assertThat(repository.run("--again").row("a"))
                 .startsWith("| a | failed")
@@ -91,6 +84,14 @@ class PartProcessesTest {
         var repository = new FakeRepository(directory, part("a", "hang"));
         ProcessBuilder launcher = repository.launcher();
         launcher.command().add("--prepare");
+        interruptWhenStarted(launcher);
+        assertThat(directory.resolve("output"))
+                .content()
+                .contains("interrupted")
+                .doesNotContain("failed");
+    }
+
+    private void interruptWhenStarted(ProcessBuilder launcher) throws Exception {
         Process runner = launcher.start();
         try {
             await().atMost(Duration.ofMinutes(2))
@@ -99,10 +100,6 @@ class PartProcessesTest {
             runner.destroy();
         }
         runner.waitFor();
-        assertThat(directory.resolve("output"))
-                .content()
-                .contains("interrupted")
-                .doesNotContain("failed");
     }
 
     private static boolean isRunning(String pid) {
