@@ -6,6 +6,7 @@ import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -90,14 +91,20 @@ public final class RecentCommits {
         return false;
     }
 
-    /** The entries in the range ({@code after}, {@code upTo}], oldest first. */
+    /** The entries in the range ({@code after}, {@code upTo}], oldest first. Searches backward, because most learners lack only a few. */
     List<LogEntry> between(Zxid after, Zxid upTo) {
         List<LogEntry> result = new ArrayList<>();
-        for (LogEntry entry : entries) {
-            if (entry.zxid().isAfter(after) && !entry.zxid().isAfter(upTo)) {
+        Iterator<LogEntry> newestFirst = entries.descendingIterator();
+        while (newestFirst.hasNext()) {
+            LogEntry entry = newestFirst.next();
+            if (!entry.zxid().isAfter(after)) {
+                break;
+            }
+            if (!entry.zxid().isAfter(upTo)) {
                 result.add(entry);
             }
         }
+        Collections.reverse(result);
         return result;
     }
 

@@ -30,6 +30,19 @@ class RecentCommitsTest {
     }
 
     @Test
+    void everyRangeHasItsEntriesOldestFirst() {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 4, isPinned -> Long.MAX_VALUE);
+        entries(1, 1, 6).forEach(window::add);
+        for (int after = 0; after <= 7; after++) {
+            for (int upTo = 0; upTo <= 7; upTo++) {
+                assertThat(window.between(z(1, after), z(1, upTo)))
+                        .as("(%d, %d]", after, upTo)
+                        .isEqualTo(entries(1, Math.max(after + 1, 3), Math.min(upTo, 6)));
+            }
+        }
+    }
+
+    @Test
     void payloadsMayFillTheByteLimitButNotExceedIt() {
         RecentCommits window = new RecentCommits(Zxid.ZERO, 100, isPinned -> Long.MAX_VALUE);
         addThree(window, (int) (RecentCommits.MAX_BYTES / 2));
