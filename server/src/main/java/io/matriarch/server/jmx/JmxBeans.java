@@ -13,8 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -40,11 +43,16 @@ public final class JmxBeans implements AutoCloseable {
     /** Initializing JMX takes 0.1 s of CPU time. It is delayed so that a freshly started server can serve its first clients sooner. */
     private static final long STARTUP_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A refresh takes a status snapshot on the event loop and starts a thread. The delay keeps that work out of a typical failover. */
+    private static final long REFRESH_DELAY_MILLIS = 250;
+
     private static final long POLL_MILLIS = 20;
 
     private final MonitoredServer server;
     private final ServerConfig config;
     private final BeanFactory beans;
+    private final Executor later;
+    private final AtomicBoolean isRefreshScheduled = new AtomicBoolean();
     private final long delayEndNanos = System.nanoTime() + STARTUP_DELAY_NANOS;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Map<String, ObjectName> registered = new LinkedHashMap<>();
@@ -58,9 +66,15 @@ public final class JmxBeans implements AutoCloseable {
 
     /** Creates the instance. No beans are registered until {@link #refresh} is called. */
     public JmxBeans(MonitoredServer server) {
+        this(server, CompletableFuture.delayedExecutor(REFRESH_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+    }
+
+    /** {@code later} runs a task after the refresh delay. */
+    JmxBeans(MonitoredServer server, Executor later) {
         this.server = server;
         this.config = server.config();
         this.beans = new BeanFactory(server);
+        this.later = later;
     }
 
     /** Updates the beans asynchronously. Call it whenever the role or the membership may have changed. */
@@ -80,12 +94,16 @@ public final class JmxBeans implements AutoCloseable {
         });
     }
 
-    /** Refreshes the beans if {@code event} changes the role or the membership. */
+    /** Schedules a refresh if {@code event} changes the role or the membership. Changes in quick succession share one refresh. */
     public void traced(TraceEvent event) {
-        if (event instanceof TraceEvent.RoleChanged
+        boolean isChange = event instanceof TraceEvent.RoleChanged
                 || event instanceof TraceEvent.ReadOnlyChanged
-                || event instanceof TraceEvent.ConfigurationAgreed) {
-            refresh();
+                || event instanceof TraceEvent.ConfigurationAgreed;
+        if (isChange && isRefreshScheduled.compareAndSet(false, true)) {
+            later.execute(() -> {
+                isRefreshScheduled.set(false);
+                refresh();
+            });
         }
     }
 
