@@ -136,8 +136,9 @@ final class OperatorView {
             MBeanServerConnection beans = connector.getMBeanServerConnection();
             ObjectName all = new ObjectName("org.apache.ZooKeeperService:*");
             long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            // They follow whoever begins to use JMX.
-            while (beans.queryNames(all, null).isEmpty() && System.nanoTime() < deadlineNanos) {
+            // The beans are registered asynchronously. Only a serving role has the tree's bean.
+            while (!beans.queryNames(all, null).toString().contains("InMemoryDataTree")
+                    && System.nanoTime() < deadlineNanos) {
                 Thread.onSpinWait();
             }
             for (ObjectName bean : beans.queryNames(all, null)) {
