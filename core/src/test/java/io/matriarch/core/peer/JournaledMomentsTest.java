@@ -54,6 +54,16 @@ class JournaledMomentsTest {
     }
 
     @Test
+    void theFirstCommitOfABatchIsItsOldestTransaction() {
+        PeerFixture leader = new PeerFixture(3, 3);
+        ScriptedLearner two = leader.leadsWith(2).get(0);
+        two.forwards(SESSION, 0, new Request.CreateSession(1000));
+        two.forwards(SESSION + 1, 0, new Request.CreateSession(1000)).ack(z(1, 2));
+
+        assertThat(told(leader, TraceEvent.FirstCommit.class)).containsExactly(new TraceEvent.FirstCommit(1, z(1, 1)));
+    }
+
+    @Test
     void andOnceByAFollower() {
         PeerFixture follower = new PeerFixture(1, 3);
         ScriptedLeader leader = follower.follows(3, 1);

@@ -320,8 +320,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     @Override
     public void committed(Zxid newest) {
+        Zxid before = zab.history().lastCommitted();
         zab.history().commitThrough(zab.now(), newest);
-        zab.history().traceFirstCommit(newest, zab.out());
+        zab.history().traceFirstCommit(before, newest, zab.out());
         proposer.applied(newest);
         synchronization.dropOvertaken();
         lease.committed();

@@ -253,8 +253,9 @@ final class LearnerBroadcast {
         if (retained != null) {
             retained.activateThrough(zxid);
         }
+        Zxid before = history.lastCommitted();
         if (history.commitThrough(clock.now(), zxid) > 0) {
-            history.traceFirstCommit(zxid, out);
+            history.traceFirstCommit(before, zxid, out);
         }
         history.digestAlarm().recordMatch(epoch);
         String why = history.digestAlarm().applied(epoch, forwarding.hasExactDigests(), out);

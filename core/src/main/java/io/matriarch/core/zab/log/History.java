@@ -268,11 +268,13 @@ public final class History {
         return count;
     }
 
-    /** Traces the first commit of each epoch. Called while serving, after a commit up to {@code zxid}. */
-    public void traceFirstCommit(Zxid zxid, EffectSink out) {
-        if (zxid.epoch() > lastCommittedEpoch) {
-            lastCommittedEpoch = zxid.epoch();
-            out.trace(new TraceEvent.FirstCommit(zxid.epoch(), zxid));
+    /** Traces the first commit of each epoch. Called while serving, after a commit of the range ({@code before}, {@code newest}]. */
+    public void traceFirstCommit(Zxid before, Zxid newest, EffectSink out) {
+        long epoch = newest.epoch();
+        if (epoch > lastCommittedEpoch) {
+            lastCommittedEpoch = epoch;
+            Zxid first = before.epoch() == epoch ? before.next() : Zxid.of(epoch, 1);
+            out.trace(new TraceEvent.FirstCommit(epoch, first.isAfter(newest) ? newest : first));
         }
     }
 
