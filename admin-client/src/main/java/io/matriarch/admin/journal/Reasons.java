@@ -72,8 +72,7 @@ final class Reasons {
                 .map(moment -> "It was stopped at " + offset(moment) + " ms: "
                         + ((JournalEntry.Stopped) moment.event()).reason() + ".")
                 .findFirst()
-                .orElse("Its journal ends without a shutdown entry: it was killed or paused, or its machine or network"
-                        + " failed.");
+                .orElse("It recorded no shutdown: it was killed or paused, or its machine or network failed.");
     }
 
     private Optional<String> firstNotice() {
