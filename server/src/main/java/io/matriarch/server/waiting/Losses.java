@@ -11,6 +11,7 @@ public final class Losses {
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private int count;
+    private long firstNanos;
     private long lastNanos;
     private String last = "";
 
@@ -18,6 +19,7 @@ public final class Losses {
     public void traced(long now, TraceEvent event) {
         if (event instanceof TraceEvent.LeaderLost lost) {
             count = now - lastNanos < STEADY_NANOS ? count + 1 : 1;
+            firstNanos = count == 1 ? now : firstNanos;
             lastNanos = now;
             last = lost.why() + "; check the log of server " + lost.leader() + " for the cause";
         }
@@ -29,7 +31,7 @@ public final class Losses {
     }
 
     public String headline(long seconds) {
-        return "no lasting leader for " + seconds + " s: the leader was lost " + count + " times; most recent cause: "
-                + last;
+        return "no lasting leader for " + seconds + " s: the leader was lost " + count + " times in "
+                + TimeUnit.NANOSECONDS.toSeconds(lastNanos - firstNanos) + " s; most recent cause: " + last;
     }
 }
