@@ -83,6 +83,48 @@ class BeansAgainstApacheTest {
         assertThat(seen).containsExactly("follower", "leader", "observer");
     }
 
+    @Test
+    void withoutAQuorum() throws Exception {
+        startMember(1, memberLines(3));
+        String top = DOMAIN + "name0=ReplicatedServer_id1";
+        infoOf(top + ",name1=replica.1,name2=LeaderElection");
+
+        assertThat(registry.getAttribute(new ObjectName(top), "QuorumSize")).isEqualTo(3);
+        assertThat(registry.getAttribute(new ObjectName(top + ",name1=replica.1"), "State"))
+                .isEqualTo("leaderelection");
+    }
+
+    @Test
+    void outsideTheConfiguration() throws Exception {
+        List<String> lines = memberLines(4);
+        Path committed = Files.write(dir.resolve("s1.cfg.dynamic.100000000"), lines.subList(0, 3));
+        startMember(1, List.of("dynamicConfigFile=" + committed));
+        startMember(4, List.of(lines.get(0), lines.get(1), lines.get(3)));
+        String replica = DOMAIN + "name0=ReplicatedServer_id4,name1=replica.";
+        // Server 4 learns of server 3 from the configuration that excludes it.
+        infoOf(replica + 3);
+
+        infoOf(replica + 4);
+        assertThat(registry.getAttribute(new ObjectName(replica + 4), "PartOfEnsemble"))
+                .isEqualTo(false);
+    }
+
+    private List<String> memberLines(int count) throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (int sid = 1; sid <= count; sid++) {
+            lines.add("server.%d=127.0.0.1:%d:%d".formatted(sid, ports.next(), ports.next()));
+        }
+        return lines;
+    }
+
+    private void startMember(int sid, List<String> members) throws Exception {
+        Files.writeString(Files.createDirectories(dir.resolve("s" + sid)).resolve("myid"), sid + "\n");
+        start(
+                "s" + sid,
+                "clientPortAddress=127.0.0.1\nclientPort=0\ninitLimit=20\nsyncLimit=10\nreconfigEnabled=true\n"
+                        + String.join("\n", members));
+    }
+
     private MatriarchServer start(String name, String lines) throws Exception {
         Path data = Files.createDirectories(dir.resolve(name));
         Path file = dir.resolve(name + ".cfg");

@@ -14,6 +14,7 @@ import io.matriarch.server.metrics.Readings;
 import io.matriarch.server.metrics.SecurityMeter;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.text.Hex;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -64,7 +65,11 @@ final class BeanFactory {
     Bean replicated(String name) {
         return new Bean()
                 .attribute("Name", TEXT, () -> name)
-                .attribute("QuorumSize", "int", () -> asInt("quorum_size"))
+                .attribute(
+                        "QuorumSize",
+                        "int",
+                        () -> status(
+                                status -> status.configuration().participants().size()))
                 .attribute("InitLimit", "int", config::initLimit)
                 .attribute("SyncLimit", "int", config::syncLimit)
                 .attribute("SslQuorum", "boolean", () -> config.quorumTls().isPresent())
@@ -81,10 +86,7 @@ final class BeanFactory {
     Bean own(String name) {
         Bean bean = member(name, config.self().value());
         clients(bean);
-        return bean.attribute(
-                        "State",
-                        TEXT,
-                        () -> status(status -> status.role().name().toLowerCase(Locale.ROOT)))
+        return bean.attribute("State", TEXT, () -> status(status -> stateOf(status.role())))
                 .attribute("InitLimit", "int", config::initLimit)
                 .attribute("SyncLimit", "int", config::syncLimit)
                 .attribute("ElectionType", "int", () -> config.leadership()
@@ -103,6 +105,11 @@ final class BeanFactory {
                         "boolean",
                         () -> status(status -> status.configuration().member(config.self()) != null))
                 .attribute("StartTime", TEXT, this::started);
+    }
+
+    /** Compat: ZooKeeper's names of the states. */
+    private static String stateOf(PeerState role) {
+        return role == PeerState.LOOKING ? "leaderelection" : role.name().toLowerCase(Locale.ROOT);
     }
 
     /** Builds the {@code name1=replica.N} bean for any member. */
@@ -135,12 +142,13 @@ final class BeanFactory {
         return address == null ? "" : address.toString();
     }
 
+    /** Returns a property of a member, or an empty string for a server outside the configuration. */
     private @Nullable String of(long sid, Function<Member, String> value) {
         return status(status -> status.configuration().members().values().stream()
                 .filter(member -> member.sid().value() == sid)
                 .map(value)
                 .findFirst()
-                .orElse(null));
+                .orElse(""));
     }
 
     // --- beans of a serving server -----------------------------------------------------------------------------------

@@ -94,9 +94,11 @@ public final class JmxBeans implements AutoCloseable {
         });
     }
 
-    /** Schedules a refresh if {@code event} changes the role or the membership. Changes in quick succession share one refresh. */
+    /** Schedules a refresh if {@code event} may change the role or the membership. Changes in quick succession share one refresh. */
     public void traced(TraceEvent event) {
+        // A looking server that learns of a newer membership starts a new election.
         boolean isChange = event instanceof TraceEvent.RoleChanged
+                || event instanceof TraceEvent.ElectionStarted
                 || event instanceof TraceEvent.ReadOnlyChanged
                 || event instanceof TraceEvent.ConfigurationAgreed;
         if (isChange && isRefreshScheduled.compareAndSet(false, true)) {
@@ -142,10 +144,14 @@ public final class JmxBeans implements AutoCloseable {
         Configuration members = status.configuration();
         for (ServerId sid : members.members().keySet()) {
             String name = "replica." + sid;
-            boolean isOwn = sid.equals(config.self());
-            wanted.put("name0=" + top + ",name1=" + name, isOwn ? beans.own(name) : beans.member(name, sid.value()));
+            if (!sid.equals(config.self())) {
+                wanted.put("name0=" + top + ",name1=" + name, beans.member(name, sid.value()));
+            }
         }
-        String role = "name0=" + top + ",name1=replica." + config.self() + ",name2=" + nameOf(status);
+        // Compat: a server keeps its own bean after it is removed from the ensemble.
+        String own = "replica." + config.self();
+        wanted.put("name0=" + top + ",name1=" + own, beans.own(own));
+        String role = "name0=" + top + ",name1=" + own + ",name2=" + nameOf(status);
         wanted.put(role, roleOf(status));
         if (status.role() != PeerState.LOOKING || status.isReadOnly()) {
             wanted.put(role + ",name3=InMemoryDataTree", beans.tree());
