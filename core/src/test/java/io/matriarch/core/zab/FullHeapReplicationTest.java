@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R34 to ZAB-R36: replication without room for a second tree. */
 class FullHeapReplicationTest {
@@ -116,14 +118,16 @@ class FullHeapReplicationTest {
         assertThat(learner.peer().tree().find(path(z(1, 1)))).isNull();
     }
 
-    @Test
-    void r36_largeWritesWaitForASynchronizingFollower_andSmallOnesOvertakeThem() {
+    /** Server 4 is not a member: it was removed, or is about to be added. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 4})
+    void r36_largeWritesWaitForASynchronizingFollower_andSmallOnesOvertakeThem(long sid) {
         PeerFixture leader = server(3, 300_000);
         ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
         two.forwards(WRITER, 0, new Request.CreateSession(1000))
                 .forwards(QUIET, 0, new Request.CreateSession(1000))
                 .ack(z(2, 2));
-        ScriptedLearner joining = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
+        ScriptedLearner joining = leader.learner(sid).followerInfo(1).ackEpoch(-1, Zxid.NONE);
         for (int i = 1; i <= 6; i++) {
             two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
                     .ack(leader.status().lastLogged());
@@ -137,6 +141,22 @@ class FullHeapReplicationTest {
             joining.ack(leader.status().lastLogged());
         }
         assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 2, 3, 4, 5, 6, 7);
+    }
+
+    @Test
+    void r36_noWriteWaitsForABackup() {
+        PeerFixture leader = server(3, 300_000);
+        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
+        two.forwards(WRITER, 0, new Request.CreateSession(1000)).ack(z(2, 1));
+        ScriptedLearner backup =
+                leader.learner(1_000_000_000).ofObservers().followerInfo(1).ackEpoch(-1, Zxid.NONE);
+        for (int i = 1; i <= 6; i++) {
+            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
+                    .ack(leader.status().lastLogged());
+        }
+
+        assertThat(leader.status().lastCommitted()).isEqualTo(z(2, 7));
+        assertThat(backup.got()).endsWith("CLOSED");
     }
 
     @Test

@@ -28,15 +28,13 @@ final class EnsembleIds {
         return true;
     }
 
-    /** Records whether an admitted learner needs a snapshot, because only one side has an ID. */
+    /**
+     * Records whether an admitted learner needs a snapshot, because only one side has an ID. A backup compares the IDs itself, and needs
+     * every transaction.
+     */
     static void compare(EnsembleId own, Membership membership, LearnerLink link) {
         link.isOfUnknownHistory =
-                link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own) && !isTool(membership, link);
-    }
-
-    /** A backup connects as an observer that is not a member. It never votes, compares the IDs itself, and needs every transaction. */
-    private static boolean isTool(Membership membership, LearnerLink link) {
-        return link.isObserver && membership.lastSeen().member(link.sid) == null;
+                link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own) && !link.isTool(membership);
     }
 
     /** Called before the leader stores currentEpoch. Writes that it accepted alone stay marked until a quorum has them (ZAB-22). */
@@ -48,7 +46,7 @@ final class EnsembleIds {
 
     /** Called when a learner is up to date. It may be the last missing voter, or may have connected before the ID existed. */
     static void learnerJoined(ZabContext zab, LearnerLinks links, LearnerLink link) {
-        if (!isTool(zab.membership(), link)) {
+        if (!link.isTool(zab.membership())) {
             zab.history().identity().shared();
         }
         if (link.has(Capabilities.IDENTIFIES)) {

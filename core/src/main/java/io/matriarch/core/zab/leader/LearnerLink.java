@@ -2,6 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.Standing;
 import io.matriarch.core.zab.role.Capabilities;
@@ -145,6 +146,11 @@ final class LearnerLink {
 
     boolean has(int capability) {
         return (capabilities & capability) != 0;
+    }
+
+    /** Whether this is an observer that is not a member, such as a backup. A joining or removed server connects as a follower. */
+    boolean isTool(Membership membership) {
+        return isObserver && membership.lastSeen().member(sid) == null;
     }
 
     /** Whether SYNC must reach this learner at its exact position among the commits ({@link SyncOrder}). */

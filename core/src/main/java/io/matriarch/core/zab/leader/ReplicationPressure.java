@@ -8,7 +8,7 @@ import io.matriarch.wire.Zxid;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures the memory that lagging followers, synchronizing members and snapshots hold. A stalled server does not count (ZAB-R36). */
+/** Measures the memory that lagging or synchronizing servers and snapshots hold. A stalled server or a tool does not count (ZAB-R36). */
 final class ReplicationPressure {
     private static final int STALL_MILLIS = 1_000;
     /** The log tail is measured in this many steps for each share. */
@@ -51,7 +51,7 @@ final class ReplicationPressure {
             } else if (link.state() instanceof LearnerState.Synchronizing sync) {
                 pressure = ofSynchronizing(sync);
             }
-            if (pressure != Pressure.NONE && zab.membership().lastSeen().member(link.sid) != null) {
+            if (pressure != Pressure.NONE && !link.isTool(zab.membership())) {
                 highest = highest.max(pressure);
             }
         }
