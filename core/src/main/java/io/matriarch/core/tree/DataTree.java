@@ -529,7 +529,7 @@ public final class DataTree {
         register(node);
     }
 
-    /** Removes a childless znode from the tree. The caller updates the parent's pzxid. */
+    /** Removes a childless znode from the tree, which may discard its data. The caller updates the parent's pzxid. */
     void detach(Znode node, String path) {
         beforeChange(node, path);
         unregister(node);

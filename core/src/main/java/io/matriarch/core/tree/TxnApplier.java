@@ -166,9 +166,14 @@ final class TxnApplier {
 
     private void remove(Znode node, String path, long zxid, TreeListener listener) {
         List<Acl> acl = node.acl();
-        tree.detach(node, path);
-        tree.quotas().deleted(path, node.dataLength());
+        detach(node, path);
         listener.deleted(path, acl, node.parent.acl(), zxid);
+    }
+
+    private void detach(Znode node, String path) {
+        int dataLength = node.dataLength();
+        tree.detach(node, path);
+        tree.quotas().deleted(path, dataLength);
     }
 
     /**
@@ -185,9 +190,7 @@ final class TxnApplier {
                 return;
             } else {
                 Znode parent = at.parent;
-                String path = at.path();
-                tree.detach(at, path);
-                tree.quotas().deleted(path, at.dataLength());
+                detach(at, at.path());
                 at = parent;
             }
         }

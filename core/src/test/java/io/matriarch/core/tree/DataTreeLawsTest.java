@@ -3,11 +3,15 @@ package io.matriarch.core.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Stat;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.txn.CreateTxn;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -146,6 +150,63 @@ class DataTreeLawsTest {
             }
             assertNothingIsKept(tree);
         }
+    }
+
+    /** Servers take snapshots at different times, and digests cover neither quota usage nor the other totals. */
+    @Test
+    void openViewsChangeNothingThatTransactionsCompute() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            TxnStream stream = new TxnStream(seed);
+            DataTree viewed = treeWithQuotas();
+            DataTree plain = treeWithQuotas();
+            List<TreeView> views = new ArrayList<>();
+            for (int i = 0; i < TXNS; i++) {
+                if (stream.random().nextInt(10) == 0) {
+                    views.add(viewed.view());
+                }
+                if (!views.isEmpty() && stream.random().nextInt(10) == 0) {
+                    views.remove(stream.random().nextInt(views.size())).close();
+                }
+                Txn txn = stream.next();
+                assertThat(viewed.apply(txn, TreeListener.NONE)).isEqualTo(plain.apply(txn, TreeListener.NONE));
+                assertThat(totalsOf(viewed)).as("seed %d, %s", seed, txn).isEqualTo(totalsOf(plain));
+            }
+            views.forEach(TreeView::close);
+            assertThat(Snapshots.of(viewed)).isEqualTo(Snapshots.of(plain));
+
+            DataTree recounted = Snapshots.load(Snapshots.pieces(viewed.freeze(), 100), viewed.lastApplied());
+            assertThat(usageOf(viewed)).as("seed %d", seed).hasSize(3).isEqualTo(usageOf(recounted));
+        }
+    }
+
+    private static DataTree treeWithQuotas() {
+        DataTree tree = new DataTree();
+        for (String name : List.of("a", "b", "c")) {
+            for (String part : List.of("", "/zookeeper_limits", "/zookeeper_stats")) {
+                CreateTxn create = new CreateTxn(DataTree.QUOTA + "/" + name + part, Bytes.EMPTY, Acl.OPEN, false, -1);
+                tree.apply(Txns.txn(0, OpCode.CREATE, create), TreeListener.NONE);
+            }
+        }
+        return tree;
+    }
+
+    private static Map<String, QuotaTotals.Total> usageOf(DataTree tree) {
+        return tree.quotas().usage().byNamespace(Integer.MAX_VALUE, "");
+    }
+
+    private static List<Object> totalsOf(DataTree tree) {
+        return List.of(
+                usageOf(tree),
+                tree.digest(),
+                tree.nodeCount(),
+                tree.ephemeralCount(),
+                tree.approximateDataBytes(),
+                tree.heapBytes(),
+                tree.childNamesBytes(tree.find("/")),
+                tree.ephemeralPathsBytes(Txns.SESSION),
+                tree.ephemeralHeapBytes(Txns.SESSION),
+                tree.aclUses(Acl.OPEN),
+                tree.emptyContainers().sorted().toList());
     }
 
     private static void describeBelow(DataTree tree, Znode parent, boolean isRecursive, List<String> lines) {
