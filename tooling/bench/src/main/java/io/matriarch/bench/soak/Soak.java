@@ -74,13 +74,12 @@ public final class Soak {
         faults.injectUntil(System.nanoTime() + settings.duration().toNanos());
         story.accept("fault injection stopped");
         boolean isWhole = isWhole(line, settings.bound().multipliedBy(2).toNanos());
-        long endNanos = System.nanoTime();
         return new SoakReport(
                 settings,
                 witness,
                 faults,
                 List.copyOf(LeaderlessPeriod.between(witness.leaderships(), faults.moments())),
-                endNanos,
+                beganNanos,
                 isWhole,
                 line.size(),
                 new SoakReport.Growth<>(firstSize, crews.get(0).size()),

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The result of a soak test.
  * @param faults the injected faults
  * @param leaderlessPeriods all periods without a leader, except a final one that did not end
- * @param endNanos the end of the test
+ * @param startNanos the start of the test, from which the times of faults and failures count
  * @param hasRecovered whether all candidates had rejoined and one was leader at the end
  * @param candidateCount the number of candidates at the end
  * @param process the resource usage of the candidate process that is never killed, at the start and at the end
@@ -24,7 +24,7 @@ public record SoakReport(
         LeadershipChecker checker,
         SoakFaultInjector faults,
         List<LeaderlessPeriod> leaderlessPeriods,
-        long endNanos,
+        long startNanos,
         boolean hasRecovered,
         int candidateCount,
         Growth<CandidateHost.Size> process,
@@ -54,9 +54,11 @@ public record SoakReport(
                 failures.add(String.format(
                         Locale.ROOT,
                         "no leader for %.3f s while no fault started or ended; the limit is %.3f s"
-                                + " (previous leader: %s)",
+                                + " (between %.3f s and %.3f s of the run; previous leader: %s)",
                         each.quietNanos() / 1e9,
                         bound / 1e9,
+                        (each.fromNanos() - startNanos) / 1e9,
+                        (each.untilNanos() - startNanos) / 1e9,
                         each.reason()));
             }
         }
