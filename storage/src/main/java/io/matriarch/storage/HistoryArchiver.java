@@ -167,7 +167,7 @@ final class HistoryArchiver {
         long dropped = 0;
         long firstEpoch = -1;
         long firstMillis = 0;
-        for (NumberedFile log : layout.logs()) {
+        for (NumberedFile log : isNewDatabase ? layout.logs() : LogCursor.logsFrom(layout.logs(), to)) {
             try (LogReader reader = LogReader.open(files, log.path())) {
                 for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
                     Zxid zxid = record.entry().zxid();

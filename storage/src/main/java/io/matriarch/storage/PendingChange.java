@@ -25,6 +25,12 @@ final class PendingChange {
     private static final String NAME = "pending";
     private static final int HEX = 16;
 
+    /**
+     * A truncation reads snapshots until this many end at or before its zxid. Older ones were finished before them, and a
+     * directory can hold years of those. One is not enough, because ZooKeeper leaves a fuzzy snapshot in place when it truncates its log.
+     */
+    private static final int CHECKED_SNAPSHOTS = 2;
+
     private final FileSystem files;
     private final DataDirLayout layout;
     private final AtomicFile mark;
@@ -116,9 +122,12 @@ final class PendingChange {
     }
 
     private void truncate(Zxid to) throws IOException {
+        int kept = 0;
         for (NumberedFile snapshot : layout.snapshots()) {
             if (mayExceed(snapshot, to)) {
                 files.delete(snapshot.path());
+            } else if (++kept == CHECKED_SNAPSHOTS) {
+                break;
             }
         }
         List<NumberedFile> logs = layout.logs();
