@@ -35,6 +35,7 @@ final class LogCursor implements Closeable {
     private Zxid last;
     private boolean isFound;
     private final DurableMarks marks;
+    private final LogIndex index;
 
     /** The files from that of the last record on. The last one is being read. */
     private final Deque<LogReader> readers = new ArrayDeque<>();
@@ -46,8 +47,16 @@ final class LogCursor implements Closeable {
      * @param upTo the last zxid to read
      * @param isStart whether {@code after} is the start of the known history
      */
-    LogCursor(FileSystem files, DurableMarks marks, List<NumberedFile> logs, Zxid after, Zxid upTo, boolean isStart) {
+    LogCursor(
+            FileSystem files,
+            DurableMarks marks,
+            LogIndex index,
+            List<NumberedFile> logs,
+            Zxid after,
+            Zxid upTo,
+            boolean isStart) {
         this.marks = marks;
+        this.index = index;
         this.files = files;
         this.logs = logs.iterator();
         this.upTo = upTo;
@@ -131,7 +140,9 @@ final class LogCursor implements Closeable {
             if (record != null || !logs.hasNext()) {
                 return record;
             }
-            readers.addLast(LogReader.open(files, logs.next().path()));
+            NumberedFile log = logs.next();
+            readers.addLast(LogReader.open(files, log.path()));
+            index.seek(readers.getLast(), log.zxid(), last);
         }
     }
 

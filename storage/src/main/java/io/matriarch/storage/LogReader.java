@@ -143,6 +143,14 @@ final class LogReader implements Closeable {
         return next();
     }
 
+    /** Continues reading at {@code offset} if the record of {@code zxid} is there. Otherwise, the position stays. */
+    void skipTo(Zxid zxid, long offset) throws IOException {
+        LogRecord record = hasHeader() ? recordAt(offset) : null;
+        if (record != null && record.entry().zxid().equals(zxid)) {
+            position = offset;
+        }
+    }
+
     /** Continues reading at {@code record}, which {@link #end} found after the damage. */
     void resumeAt(LogRecord record) {
         position = record.offset();

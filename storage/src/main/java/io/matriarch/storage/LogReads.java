@@ -20,10 +20,12 @@ final class LogReads {
     private final DataDirLayout layout;
     private final ContiguityMarker contiguity;
     private final DurableMarks marks;
+    private final LogIndex index;
     private final Map<Long, LogCursor> cursors = new LinkedHashMap<>();
 
-    LogReads(FileSystem files, DataDirLayout layout, ContiguityMarker contiguity, DurableMarks marks) {
+    LogReads(FileSystem files, DataDirLayout layout, ContiguityMarker contiguity, DurableMarks marks, LogIndex index) {
         this.marks = marks;
+        this.index = index;
         this.files = files;
         this.layout = layout;
         this.contiguity = contiguity;
@@ -59,7 +61,7 @@ final class LogReads {
             return null;
         }
         boolean isStart = effect.after().equals(start) && contiguity.isStartIn(all);
-        LogCursor cursor = new LogCursor(files, marks, logs, effect.after(), effect.upTo(), isStart);
+        LogCursor cursor = new LogCursor(files, marks, index, logs, effect.after(), effect.upTo(), isStart);
         cursors.put(effect.readId(), cursor);
         return cursor;
     }

@@ -37,6 +37,7 @@ final class Recovery {
     private final PendingChange pending;
     private final RecoverySink sink;
     private final DurableMarks marks;
+    private final LogIndex index;
     private long storedEpoch;
 
     /** The repair of the damage that was found; null if there is none. */
@@ -69,9 +70,11 @@ final class Recovery {
             DataDirLayout layout,
             StorageOptions options,
             DurableMarks marks,
+            LogIndex index,
             Notices notices,
             RecoverySink sink) {
         this.marks = marks;
+        this.index = index;
         this.files = files;
         this.layout = layout;
         this.options = options;
@@ -285,6 +288,7 @@ final class Recovery {
         LogReplay replay = new LogReplay(files, marks, notices, (entry, file, offset) -> {
             broken.remove(entry.zxid());
             applyEntry(entry, file, offset);
+            index.offer(entry.zxid(), offset);
             return true;
         });
         Outcome outcome = replay.run(layout.logs(), base);

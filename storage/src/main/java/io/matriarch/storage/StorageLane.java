@@ -29,6 +29,7 @@ public final class StorageLane {
     private final TransactionLog log;
     private final SnapshotStore snapshots;
     private final ContiguityMarker contiguity;
+    private final LogIndex index = new LogIndex();
     private final LogReads reads;
     private final DurableMarks marks;
     private final Notices notices = new Notices();
@@ -49,9 +50,9 @@ public final class StorageLane {
         this.options = options;
         this.layout = new DataDirLayout(files, options);
         this.contiguity = new ContiguityMarker(files, layout);
-        this.log = new TransactionLog(files, layout, options, contiguity::beforeLogCreated);
+        this.log = new TransactionLog(files, layout, options, index, contiguity::beforeLogCreated);
         this.marks = new DurableMarks(files, layout, options.fsyncsLog());
-        this.reads = new LogReads(files, layout, contiguity, marks);
+        this.reads = new LogReads(files, layout, contiguity, marks, index);
         this.snapshots = new SnapshotStore(files, layout, options);
         this.acceptedEpoch = new EpochFile(files, layout, EpochFile.ACCEPTED);
         this.currentEpoch = new EpochFile(files, layout, EpochFile.CURRENT);
@@ -245,7 +246,8 @@ public final class StorageLane {
     }
 
     private void recover(RecoverySink sink) throws IOException {
-        Recovery recovery = new Recovery(files, layout, options, marks, notices, sink);
+        index.forgetAbove(Zxid.NONE);
+        Recovery recovery = new Recovery(files, layout, options, marks, index, notices, sink);
         Recovery.Position position = recovery.run();
         repair = recovery.repair();
         lastLogged = position.lastLogged();
@@ -297,6 +299,7 @@ public final class StorageLane {
         snapshots.abandonAll();
         lastLogged = new Truncation(files, layout, marks, notices).cutTo(to, lastLogged) ? to : Zxid.NONE;
         contiguity.truncated(to);
+        index.forgetAbove(lastLogged);
     }
 
     private void discard(boolean keepsCopy) throws IOException {
@@ -338,6 +341,7 @@ public final class StorageLane {
         repair = null;
         pending.finish();
         contiguity.installed(zxid);
+        index.forgetAbove(Zxid.NONE);
         lastLogged = zxid;
     }
 

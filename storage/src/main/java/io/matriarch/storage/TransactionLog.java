@@ -45,6 +45,7 @@ final class TransactionLog {
     private final DataDirLayout layout;
     private final long preAllocBytes;
     private final long maxFileBytes;
+    private final LogIndex index;
     private final LogCreationListener creation;
     private final JuteWriter buffer = new JuteWriter(64 << 10);
     private @Nullable Zxid firstBuffered;
@@ -66,7 +67,13 @@ final class TransactionLog {
         void beforeCreate(Zxid first) throws IOException;
     }
 
-    TransactionLog(FileSystem files, DataDirLayout layout, StorageOptions options, LogCreationListener creation) {
+    TransactionLog(
+            FileSystem files,
+            DataDirLayout layout,
+            StorageOptions options,
+            LogIndex index,
+            LogCreationListener creation) {
+        this.index = index;
         this.creation = creation;
         this.files = files;
         this.layout = layout;
@@ -156,6 +163,7 @@ final class TransactionLog {
                     position + buffer.length(), ByteBuffer.wrap(payload.array(), payload.offset(), payload.length()));
             target.write(position + length - 1, ByteBuffer.wrap(new byte[] {LogFormat.END_MARK}));
         }
+        index.offer(first, position);
         position += length;
         unforcedBytes += length;
         allocateBlocks(target, length);

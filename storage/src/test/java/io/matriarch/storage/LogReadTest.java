@@ -183,6 +183,9 @@ class LogReadTest {
         }
         append(lane, z(2, 10));
         lane.force();
+        // Records before the snapshot are not replayed, so their offsets are unknown.
+        snapshot(lane, z(2, 10));
+        lane.reload(new RecoveredHistory());
         for (int step = 0; step < 4; step++) {
             Event.LogRead searched = lane.readLog(ask(7, z(2, 9), z(2, 10)));
             assertThat(searched.progress()).isEqualTo(Progress.MORE);
