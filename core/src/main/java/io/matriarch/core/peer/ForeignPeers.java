@@ -45,7 +45,8 @@ final class ForeignPeers {
             }
         } else {
             claims.put(from, new Claim(claim.ensemble(), claim.isBlank(), n.state() == PeerState.LOOKING, n.leader()));
-            if (staysForeign(from) && !mayOneGiveWay(claim)) {
+            // A blank server adopts the ID of its next leader.
+            if (staysForeign(from) && !mayOneGiveWay(claim) && !zab.history().isBlank()) {
                 warn(from, new TraceEvent.ForeignHistory(from, claim.ensemble(), own));
             }
         }

@@ -47,6 +47,15 @@ class ForeignPeersTest {
     }
 
     @Test
+    void aBlankServerDoesNotWarnAboutTheLeaderWhoseIdItWillAdopt() {
+        PeerFixture blank = new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).ofEnsemble(OWN));
+
+        blank.claims(3, PeerState.LEADING, 3, Zxid.ZERO, blank(OTHER));
+
+        assertThat(blank.traced(TraceEvent.ForeignHistory.class)).isEmpty();
+    }
+
+    @Test
     void blankServersThatFormedAnotherEnsembleAreForeign() {
         one.claims(2, PeerState.FOLLOWING, 3, Zxid.ZERO, blank(OTHER))
                 .claims(3, PeerState.LEADING, 3, Zxid.ZERO, blank(OTHER));
