@@ -63,6 +63,7 @@ public final class PeerFixture {
     private final List<Effect> effects = new ArrayList<>();
     private Peer peer;
     private boolean isStorageHeld;
+    private boolean areLogReadsHeld;
     private LinkId lastDialed;
     private boolean isStoring;
     private long millis;
@@ -294,7 +295,9 @@ public final class PeerFixture {
             } else if (effect instanceof Effect.AbandonSnapshot abandon) {
                 disk.abandon(abandon.snapshotId());
             } else if (effect instanceof Effect.ReadLog read) {
-                answers.add(disk.read(read));
+                if (!areLogReadsHeld) {
+                    answers.add(disk.read(read));
+                }
             } else if (effect instanceof Effect.EndLogRead end) {
                 disk.endRead(end.readId());
             }
@@ -303,6 +306,12 @@ public final class PeerFixture {
         if (!isStorageHeld) {
             stored();
         }
+        return this;
+    }
+
+    /** From now on, the test delivers the results of log reads. */
+    public PeerFixture holdLogReads() {
+        areLogReadsHeld = true;
         return this;
     }
 

@@ -14,6 +14,7 @@ import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.StoredZnodes;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
@@ -157,6 +158,8 @@ class FullHeapReplicationTest {
 
         assertThat(leader.status().lastCommitted()).isEqualTo(z(2, 7));
         assertThat(backup.got()).endsWith("CLOSED");
+        assertThat(leader.traced(TraceEvent.Warning.class))
+                .anySatisfy(warning -> assertThat(warning.text()).contains("server 1000000000", "-Xmx"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -86,6 +87,10 @@ class LearnerAdmissionClausesTest {
         leader.leadsWith(2);
 
         assertThat(learnerOf34(leader).ackEpoch(5, z(5, 1)).got()).containsExactly("LEADERINFO (6,0)", "CLOSED");
+        learnerOf34(leader).ackEpoch(5, z(5, 1));
+        assertThat(leader.traced(TraceEvent.Warning.class))
+                .filteredOn(warning -> warning.text().contains("existing container"))
+                .hasSize(1);
     }
 
     @Test

@@ -19,9 +19,12 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-8.1 case 5 and ZAB-R11: a learner that missed more than memory holds is given it from the log on disk. */
 class LogDiffClausesTest {
@@ -142,6 +145,50 @@ class LogDiffClausesTest {
         assertThat(behind(1, z(1, 1)).got())
                 .as("not that DIFF again, which would end in the same place")
                 .startsWith("LEADERINFO (2,0)", "SNAP (2,0)");
+    }
+
+    @Test
+    void r31_theSnapshotAfterAFailedDiffContainsNoEcho() {
+        leader.with(LIMIT).leadsWith(2);
+        leader.step(new Event.LinkWritable(behind(1, z(1, 1)).link()));
+        ScriptedLearner one = leader.learner(1).ofOursThatKeepsAlive().followerInfo(1);
+        one.ackEpoch(-1, z(1, 1)).sends(PacketType.KEEPALIVE, Zxid.ZERO, null);
+        assertThat(one.takesSnapshot().ackNewLeader().got())
+                .contains("SNAP (2,0)", "UPTODATE")
+                .noneMatch(packet -> packet.startsWith("KEEPALIVE"));
+    }
+
+    @Test
+    void aFailedDiffDoesNotPreventOneFromALaterPartOfTheLog() {
+        ScriptedLearner two = leader.with(LIMIT).leadsWith(2).get(0);
+        leader.step(new Event.LinkWritable(behind(1, z(1, 1)).link()));
+        leader.client().connects(1000);
+        two.ack(z(2, 1));
+        assertThat(behind(1, z(1, TRIMMED - 1)).got()).contains("SNAP (2,1)");
+        assertThat(behind(1, z(1, TRIMMED)).takesSnapshot().ackNewLeader().got())
+                .contains("DIFF (2,1)", "UPTODATE");
+    }
+
+    /** A backup needs every transaction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSearchThatTakesHalfOfInitLimitEndsInASnapshot_exceptForABackup(boolean isBackup) {
+        ScriptedLearner two = leader.holdLogReads().leadsWith(2).get(0);
+        ScriptedLearner waiting = isBackup
+                ? leader.learner(1_000_000_000).ofObservers().followerInfo(1).ackEpoch(-1, z(1, 1))
+                : behind(1, z(1, 1));
+        for (int tick = 0; tick < PeerFixture.INIT_LIMIT / 2; tick++) {
+            assertThat(waiting.got()).containsExactly("LEADERINFO (2,0)");
+            two.ack(z(2, 0));
+            leader.afterMillis(PeerFixture.TICK);
+            leader.step(new Event.LogRead(waiting.link().value(), List.of(), Event.LogRead.Progress.MORE));
+        }
+        assertThat(leader.effects(Effect.EndLogRead.class)).hasSize(isBackup ? 0 : 1);
+        if (isBackup) {
+            assertThat(waiting.got()).containsExactly("LEADERINFO (2,0)");
+        } else {
+            assertThat(waiting.takesSnapshot().ackNewLeader().got()).contains("SNAP (2,0)", "UPTODATE");
+        }
     }
 
     @Test

@@ -37,8 +37,10 @@ final class LeaderSynchronization {
 
     private long epoch;
     private boolean isEstablished;
-    /** Whether a DIFF from the log failed partway in this epoch. A retry would fail too, so SNAP is used instead. */
-    private boolean hasLogFailed;
+    /** A DIFF from the log up to this zxid failed partway. A retry would fail too, so a learner below it gets SNAP. */
+    private Zxid logFailedThrough = Zxid.NONE;
+
+    private boolean hasWarnedOf34;
 
     LeaderSynchronization(
             History history, Membership membership, ObserverConfig observers, EffectSink out, LearnerLinks links) {
@@ -52,7 +54,7 @@ final class LeaderSynchronization {
     /** Sets the epoch that learners are synchronized to. */
     void enter(long next) {
         epoch = next;
-        hasLogFailed = history.hasLogCostQuorum();
+        logFailedThrough = history.hasLogCostQuorum() ? history.lastLogged() : Zxid.NONE;
     }
 
     /** From now on, only committed entries are sent with a COMMIT. Before establishment, the leader's whole history is. */
@@ -64,10 +66,7 @@ final class LeaderSynchronization {
     /** Starts sending a learner what it lacks. An observer is rejected if too many synchronizations of that kind are running. */
     void begin(LearnerLink link, LearnerState.AwaitingHistory learner) {
         if (link.isOf34 && history.tree().hasNodesAbove34()) {
-            links.drop(
-                    link,
-                    link.who() + " runs ZooKeeper 3.4, which would lose the existing container and TTL znodes;"
-                            + " delete them, or upgrade that server");
+            refuse34(link);
             return;
         }
         Zxid upTo = upTo();
@@ -85,12 +84,26 @@ final class LeaderSynchronization {
         } else if (plan instanceof SyncPlan.Trunc trunc) {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             finish(link, trunc.entries(), upTo, "TRUNC");
-        } else if (plan instanceof SyncPlan.FromLog fromLog && !hasLogFailed) {
+        } else if (plan instanceof SyncPlan.FromLog fromLog) {
             sync.logPart = new LearnerState.LogPart(fromLog.upTo(), upTo);
             readNext(link, sync);
         } else {
             beginSnapshot(link, sync);
         }
+    }
+
+    private void refuse34(LearnerLink link) {
+        String reason = link.who() + " runs ZooKeeper 3.4, which would lose the existing container and TTL znodes;"
+                + " delete them, or upgrade that server";
+        if (!hasWarnedOf34) {
+            hasWarnedOf34 = true; // the learner reconnects at once
+            warn(reason);
+        }
+        links.drop(link, reason);
+    }
+
+    private void warn(String text) {
+        out.trace(new TraceEvent.Warning(TraceEvent.Topic.ZAB, text));
     }
 
     /**
@@ -111,7 +124,10 @@ final class LeaderSynchronization {
                 || (usual instanceof SyncPlan.Diff diff
                         && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
         boolean isComparable = !link.isOfUnknownHistory || learner.logEnd().equals(Zxid.ZERO);
-        return canFollow && isComparable && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
+        boolean hasFailed = usual instanceof SyncPlan.FromLog && logFailedThrough.isAfter(learner.logEnd());
+        return canFollow && isComparable && !hasFailed && !isCountedZooKeeperObserver(link)
+                ? usual
+                : new SyncPlan.Snap();
     }
 
     /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */
@@ -176,8 +192,9 @@ final class LeaderSynchronization {
                     PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entry.payload().length());
         }
         // ZooKeeper and older releases buffer the whole DIFF.
-        if (!part.isDiffSent
-                && expectedHeapBytes(part, read.entries()) > history.memory().treeLimitBytes()) {
+        boolean isTooLarge =
+                expectedHeapBytes(part, read.entries()) > history.memory().treeLimitBytes();
+        if (!part.isDiffSent && (isTooLarge || (read.entries().isEmpty() && isSearchOverdue(link, sync)))) {
             out.emit(new Effect.EndLogRead(link.id.value()));
             switchToSnapshot(link, sync);
             return;
@@ -203,6 +220,15 @@ final class LeaderSynchronization {
         }
     }
 
+    /**
+     * Whether the search for the learner's position must end. The learner leaves after {@code initLimit} without a packet, and its next
+     * attempt would take as long. A backup needs every transaction.
+     */
+    private boolean isSearchOverdue(LearnerLink link, LearnerState.Synchronizing sync) {
+        return !link.isTool(membership)
+                && links.now().millisSince(sync.heardNanos) >= links.limits().initMillis() / 2;
+    }
+
     /** Extrapolates the size of the whole range from its first batch. Of earlier epochs, only that batch is known. */
     private static long expectedHeapBytes(LearnerState.LogPart part, List<LogEntry> first) {
         if (first.isEmpty()) {
@@ -221,11 +247,9 @@ final class LeaderSynchronization {
 
     /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
     private void abandonLog(LearnerLink link, String reason) {
-        hasLogFailed = true;
+        logFailedThrough = history.recentCommits().base();
         history.setLogCostQuorum(!isEstablished);
-        out.trace(new TraceEvent.Warning(
-                TraceEvent.Topic.ZAB,
-                "Restarting the synchronization of " + link.who() + " with a snapshot: " + reason));
+        warn("Restarting the synchronization of " + link.who() + " with a snapshot: " + reason);
         links.drop(link, reason + "; a snapshot is needed");
     }
 
@@ -325,6 +349,8 @@ final class LeaderSynchronization {
         boolean hasLost =
                 hasLost(sync) || (sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot));
         if (hasLost) {
+            warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into"
+                    + " this server's heap. If this repeats, check that server's disk and network, or raise -Xmx here");
             links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
         }
         return hasLost;

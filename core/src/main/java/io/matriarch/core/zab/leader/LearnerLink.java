@@ -164,11 +164,13 @@ final class LearnerLink {
 
     /** Echoes a KEEPALIVE, unless it would end up inside a snapshot or the heartbeats have taken over. */
     void echo(QuorumPacket keepAlive) {
-        boolean isInSnapshot =
-                state instanceof LearnerState.Synchronizing sync && sync.takesSnapshot && sync.newLeader == null;
-        if (!isNew() && !isInSnapshot && !isActive()) {
+        if (!isNew() && !isInSnapshot() && !isActive()) {
             send(keepAlive);
         }
+    }
+
+    private boolean isInSnapshot() {
+        return state instanceof LearnerState.Synchronizing sync && sync.snapshot != null;
     }
 
     void send(QuorumPacket packet) {

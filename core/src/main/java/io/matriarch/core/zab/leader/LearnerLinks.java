@@ -303,6 +303,10 @@ final class LearnerLinks {
         }
     }
 
+    Limits limits() {
+        return limits;
+    }
+
     Now now() {
         return clock.now();
     }
