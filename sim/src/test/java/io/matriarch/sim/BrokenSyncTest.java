@@ -24,6 +24,14 @@ class BrokenSyncTest {
                         .and(Defect.answers("zab.leader.LeaderSynchronization.hasLost", false)));
     }
 
+    /** ZAB-R10. */
+    @Test
+    void aPingInsideASnapshotIsCaught() {
+        DefectAssertions.in(Focus.LAGGARDS)
+                .by(Invariant.SNAPSHOT_UNINTERRUPTED)
+                .isCaught(Defect.answers("zab.leader.LearnerLink.isPinged", true));
+    }
+
     /** ZAB-D10, 5094, and ZAB-D13, ZOOKEEPER-3701. */
     @Test
     void aTreeThatKeepsWhatWasCutFromTheLogIsCaught() {

@@ -30,6 +30,7 @@ public enum Invariant {
     VALID_TRANSACTION("ZAB-10.1: a transaction is valid in the state it was proposed for"),
     READABLE_TRANSACTION("ZAB-1, ZAB-D16: no transaction exceeds the size limit of the wire or the log"),
     SYNC_WITHOUT_HOLES("ZAB-R10, ZAB-D8: synchronization continues a learner's history without gaps"),
+    SNAPSHOT_UNINTERRUPTED("ZAB-R10, ZAB-R31: no packet is sent between SNAP and the end of its snapshot"),
     SESSION_ONCE("ZAB-18.30: a session id is created once and not used after the session closes"),
     SESSION_EPHEMERALS("ZAB-18.31, CLIENT-9.4: closing a session deletes exactly its ephemeral znodes"),
     TIME_TO_LIVE("CLIENT-9.5: a TTL znode expires only if it has no children and was unchanged for its TTL"),

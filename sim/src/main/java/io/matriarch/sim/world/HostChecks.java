@@ -15,8 +15,12 @@ import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.check.ServerChecks;
 import io.matriarch.sim.check.ServerLog;
 import io.matriarch.storage.StorageException;
+import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.PacketType;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,7 @@ final class HostChecks {
     private final SimHost host;
     private final ServerChecks checks;
     private final EarlyVoteChecks earlyVotes;
+    private final Set<LinkId> linksInSnapshot = new HashSet<>();
     private boolean wasServing;
     private PeerState roleBefore = PeerState.LOOKING;
     private boolean isNotified;
@@ -54,6 +59,7 @@ final class HostChecks {
         roleBefore = PeerState.LOOKING;
         checks.restarted();
         earlyVotes.restarted();
+        linksInSnapshot.clear();
     }
 
     void diskLost() {
@@ -119,7 +125,25 @@ final class HostChecks {
         }
     }
 
+    /** A simulated connection keeps packets and pieces apart. On a real one, the learner would read a packet as part of a znode. */
+    private void keepsSnapshotsWhole(Effect effect) {
+        if (effect instanceof Effect.SendSnapshotPiece send && send.piece() instanceof SnapshotPiece.End) {
+            linksInSnapshot.remove(send.link());
+        } else if (effect instanceof Effect.SendPacket send) {
+            if (linksInSnapshot.contains(send.link())) {
+                throw new InvariantViolation(
+                        Invariant.SNAPSHOT_UNINTERRUPTED,
+                        "server " + host.sid() + " sends "
+                                + PacketType.name(send.packet().type()) + " inside a snapshot");
+            }
+            if (send.packet().type() == PacketType.SNAP) {
+                linksInSnapshot.add(send.link());
+            }
+        }
+    }
+
     void emitted(Effect effect) {
+        keepsSnapshotsWhole(effect);
         if (host.isForeign()) {
             keepsForeignHistory(effect);
             // A blank server has no ensemble ID to protect, and may repeat this vote.
