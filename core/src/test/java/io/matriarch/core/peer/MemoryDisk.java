@@ -200,6 +200,9 @@ public final class MemoryDisk {
         List<LogEntry> piece = rest.subList(0, Math.min(2, rest.size()));
         readThrough.put(effect.readId(), piece.get(piece.size() - 1).zxid());
         boolean isAll = piece.size() == rest.size();
+        if (isAll) {
+            endRead(effect.readId());
+        }
         return new Event.LogRead(
                 effect.readId(), piece, isAll ? Event.LogRead.Progress.DONE : Event.LogRead.Progress.MORE);
     }

@@ -50,6 +50,12 @@ public final class ScriptedLearner {
         return this;
     }
 
+    /** A Matriarch server that limits its replication buffers. */
+    public ScriptedLearner ofOursThatSlowsDown() {
+        capabilities = OURS | Capabilities.SLOWS_DOWN;
+        return this;
+    }
+
     /** A Matriarch server without data. */
     public ScriptedLearner ofOursThatIsEmpty() {
         capabilities = OURS | Capabilities.EMPTY;

@@ -9,6 +9,7 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedClient;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.log.ActivationPackets;
 import io.matriarch.core.zab.role.Capabilities;
@@ -84,6 +85,24 @@ class ReconfigClausesTest {
 
     private Configuration committed() {
         return leader.disk().committed();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, UPTODATE", "true, CLOSED"})
+    void r38_aReconfigurationIsNotSentFromTheLogAfterNewLeader(boolean reconfigures, String outcome) {
+        leader.peer().buffers().fixAt(30_000);
+        ScriptedLearner slow =
+                leader.learner(4).ofOursThatSlowsDown().followerInfo(1).ackEpoch(-1, z(1, 1));
+        if (reconfigures) {
+            asks(null, "1", null, -1);
+        }
+        for (int tick = 0; tick < 60; tick++) {
+            asks(new Request.SetData("/", Bytes.wrap(new byte[3_000]), -1), SUPER);
+            followers.forEach(follower -> follower.ack(leader.status().lastLogged()));
+            leader.step(new Event.LinkWritable(slow.link())).afterMillis(PeerFixture.TICK / 5);
+        }
+        assertThat(slow.ackNewLeader().takesSnapshot().got()).contains(outcome);
+        assertThat(leader.effects(Effect.ReadLog.class).isEmpty()).isEqualTo(reconfigures);
     }
 
     // --- the first configuration -------------------------------------------------------------------------------------

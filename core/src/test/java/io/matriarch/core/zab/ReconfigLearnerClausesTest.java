@@ -89,6 +89,22 @@ class ReconfigLearnerClausesTest {
         assertThat(leader.got()).containsExactly("ACK (2,1)");
     }
 
+    @Test
+    void r38_commitsThatPileUpBehindAReconfigurationEndTheAttempt_andTheNextOneSucceeds() {
+        PeerFixture follower = follower();
+        follower.peer().buffers().fixAt(3_000);
+        Configuration next = configuration(z(2, 1), List.of(1L, 2L, 3L), 4L);
+        ScriptedLeader first = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+        first.diff(z(2, 1)).sendsCommitted(List.of(reconfig(next))).newLeader(2, next);
+        assertThat(first.sendsCommitted(Entries.entries(2, 2, 30)).got()).endsWith("CLOSED");
+
+        ScriptedLeader second = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+        second.diff(z(2, 30)).sendsCommitted(Entries.entries(2, 2, 30)).newLeader(2, next);
+        second.sendsCommitted(Entries.entries(2, 31, 60)).upToDate();
+        assertThat(follower.status().isServing()).isTrue();
+        assertThat(follower.hasApplied(z(2, 60))).isTrue();
+    }
+
     private static Effect storeOf(PeerFixture server, Configuration committed, Configuration lastSeen) {
         Effect.StorageEffect first = (Effect.StorageEffect) server.unstored().get(0);
         return new Effect.StoreConfiguration(first.ticket(), committed, lastSeen);

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class LeaderSynchronization {
     /** The estimated heap overhead of a decoded transaction on a learner, excluding its payload and strings. */
     private static final int PROPOSAL_BYTES = 300;
+
+    /** While a learner catches up after NEWLEADER, clients may write one byte for this many that it receives, so its lag shrinks. */
+    private static final int CATCH_UP_RATIO = 4;
 
     private final History history;
     private final Membership membership;
@@ -85,8 +89,7 @@ final class LeaderSynchronization {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             finish(link, trunc.entries(), upTo, "TRUNC");
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
-            sync.logPart = new LearnerState.LogPart(fromLog.upTo(), upTo);
-            readNext(link, sync);
+            beginLogPart(link, sync, fromLog.upTo(), false);
         } else {
             beginSnapshot(link, sync);
         }
@@ -161,9 +164,18 @@ final class LeaderSynchronization {
 
     // --- DIFF from the log on disk (ZAB-8.1 case 5, ZAB-R11) ------------------------------------------------------
 
+    private void beginLogPart(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo, boolean isDiffSent) {
+        long uncommittedBytes = history.between(upTo(), history.lastLogged()).stream()
+                .mapToLong(ReplicationMemory::bytesOf)
+                .sum();
+        sync.logPart = new LearnerState.LogPart(upTo, history.appendedHeapBytes() - uncommittedBytes, isDiffSent);
+        readNext(link, sync);
+    }
+
     private void readNext(LearnerLink link, LearnerState.Synchronizing sync) {
-        if (sync.logPart != null) {
-            double sizeFactor = history.config().snapshotSizeFactor();
+        if (sync.logPart != null && !sync.logPart.isReading) {
+            sync.logPart.isReading = true;
+            double sizeFactor = sync.logPart.isDiffSent ? 0 : history.config().snapshotSizeFactor();
             out.emit(new Effect.ReadLog(link.id.value(), sync.sentThrough, sync.logPart.upTo, sizeFactor));
         }
     }
@@ -178,6 +190,7 @@ final class LeaderSynchronization {
 
     private void logRead(
             LearnerLink link, LearnerState.Synchronizing sync, LearnerState.LogPart part, Event.LogRead read) {
+        part.isReading = false;
         if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
             if (part.isDiffSent) {
                 sync.logPart = null;
@@ -188,18 +201,22 @@ final class LeaderSynchronization {
             return;
         }
         for (LogEntry entry : read.entries()) {
-            part.sentHeapBytes +=
-                    PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entry.payload().length());
+            if (sync.isAcked) {
+                part.pressureFromBytes += ReplicationMemory.bytesOf(entry) / CATCH_UP_RATIO;
+            } else {
+                sync.sentHeapBytes += PROPOSAL_BYTES
+                        + 2 * HeapEstimate.ofArray(entry.payload().length());
+            }
         }
         // ZooKeeper and older releases buffer the whole DIFF.
-        boolean isTooLarge =
-                expectedHeapBytes(part, read.entries()) > history.memory().treeLimitBytes();
+        boolean isTooLarge = expectedHeapBytes(part, read.entries(), sync.sentHeapBytes)
+                > history.memory().treeLimitBytes();
         if (!part.isDiffSent && (isTooLarge || (read.entries().isEmpty() && isSearchOverdue(link, sync)))) {
             out.emit(new Effect.EndLogRead(link.id.value()));
             switchToSnapshot(link, sync);
             return;
         }
-        if (part.sentHeapBytes > history.memory().treeLimitBytes()) {
+        if (!sync.isAcked && sync.sentHeapBytes > history.memory().treeLimitBytes()) {
             abandonLog(link, "the missing part of the log is too large for its heap");
             return;
         }
@@ -212,7 +229,11 @@ final class LeaderSynchronization {
         if (isDone) {
             sync.logPart = null;
             sync.sentThrough = part.upTo;
-            finishFromMemory(link, sync, "DIFF from the log");
+            if (sync.isAcked) {
+                links.caughtUp(link);
+            } else {
+                finishFromMemory(link, sync, sync.takesSnapshot ? "SNAP" : "DIFF from the log");
+            }
         } else if (read.entries().isEmpty()) {
             readNext(link, sync);
         } else {
@@ -230,13 +251,13 @@ final class LeaderSynchronization {
     }
 
     /** Extrapolates the size of the whole range from its first batch. Of earlier epochs, only that batch is known. */
-    private static long expectedHeapBytes(LearnerState.LogPart part, List<LogEntry> first) {
+    private static long expectedHeapBytes(LearnerState.LogPart part, List<LogEntry> first, long firstBytes) {
         if (first.isEmpty()) {
             return 0;
         }
         Zxid last = first.get(first.size() - 1).zxid();
         long rest = part.upTo.counter() - (last.epoch() == part.upTo.epoch() ? last.counter() : 0);
-        return part.sentHeapBytes + part.sentHeapBytes / first.size() * rest;
+        return firstBytes + firstBytes / first.size() * rest;
     }
 
     private void switchToSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
@@ -300,7 +321,7 @@ final class LeaderSynchronization {
 
     /** Sends the entries that arrived during the snapshot or log transfer, provided that they are still in memory. */
     private void finishFromMemory(LearnerLink link, LearnerState.Synchronizing sync, String how) {
-        if (!dropIfLost(link, sync)) {
+        if (!divertIfLost(link, sync)) {
             sync.backlog = new LearnerState.Backlog(
                     history.between(sync.sentThrough, upTo()).iterator(), how);
             sendBatch(link, sync, sync.backlog);
@@ -323,7 +344,7 @@ final class LeaderSynchronization {
         sendCommitted(link, batch);
         if (backlog.entries().hasNext()) {
             out.emit(new Effect.AwaitWritable(link.id));
-        } else if (!dropIfLost(link, sync)) {
+        } else if (!divertIfLost(link, sync)) {
             sync.backlog = null;
             Zxid upTo = upTo();
             finish(link, history.between(sync.sentThrough, upTo), upTo, backlog.method());
@@ -331,29 +352,47 @@ final class LeaderSynchronization {
     }
 
     /**
-     * Disconnects the learners that are receiving a snapshot and can no longer catch up from memory. Their views of the tree would
-     * keep the old data of every znode that is overwritten.
+     * Ends the snapshots and backlogs of learners that can no longer catch up from memory. Their views of the tree would keep the old
+     * data of every znode that is overwritten.
      */
     void dropOvertaken() {
         if (history.recentCommits().isPinned()) {
             for (LearnerLink link : links.copy()) {
                 if (link.state() instanceof LearnerState.Synchronizing sync
                         && (sync.snapshot != null || sync.backlog != null)) {
-                    dropIfLost(link, sync);
+                    divertIfLost(link, sync);
                 }
             }
         }
     }
 
-    private boolean dropIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
+    /** Returns whether the learner cannot continue from memory. It then continues from the log, or is disconnected. */
+    private boolean divertIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
         boolean hasLost =
                 hasLost(sync) || (sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot));
-        if (hasLost) {
+        if (hasLost && canContinueFromLog(link, sync)) {
+            // The range includes what is still in memory, because the next commits will evict that.
+            sync.backlog = null;
+            beginLogPart(link, sync, upTo(), true);
+        } else if (hasLost) {
             warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into"
                     + " this server's heap. If this repeats, check that server's disk and network, or raise -Xmx here");
             links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
         }
         return hasLost;
+    }
+
+    /**
+     * ZAB-R38. After NEWLEADER, the learner must log commits as they arrive, which it cannot do past a reconfiguration. No write waits for a
+     * tool, so a tool might never catch up.
+     */
+    private boolean canContinueFromLog(LearnerLink link, LearnerState.Synchronizing sync) {
+        Zxid configured = new Zxid(membership.committed().version());
+        boolean missesReconfiguration = configured.counter() > 0 && configured.isAfter(sync.sentThrough);
+        return sync.snapshot == null
+                && history.config().readsLog()
+                && !link.isTool(membership)
+                && (sync.newLeader == null || (link.has(Capabilities.SLOWS_DOWN) && !missesReconfiguration));
     }
 
     /** Whether entries that the learner still needs were evicted from memory, which would leave a gap (ZAB-R10, ZAB-D8). */
@@ -403,12 +442,12 @@ final class LeaderSynchronization {
     /**
      * Completes the synchronization of a learner that acknowledged NEWLEADER.
      *
-     * @return the learner's new state; null if it was disconnected and must start over
+     * @return the learner's new state; null if it must first catch up from the log, or was disconnected
      */
     @Nullable
     ActiveLearner end(LearnerLink link, DeferredCommits deferred) {
         LearnerState.Synchronizing sync = (LearnerState.Synchronizing) link.state();
-        if (dropIfLost(link, sync)) {
+        if (divertIfLost(link, sync)) {
             return null;
         }
         link.send(PacketType.UPTODATE, -1, null);

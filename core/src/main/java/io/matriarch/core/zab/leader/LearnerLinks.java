@@ -341,8 +341,14 @@ final class LearnerLinks {
         boolean isOfNewLeader = new Zxid(packet.zxid()).equals(sync.newLeader);
         if (isOfNewLeader) { // ZAB-R5: an older ZooKeeper follower acknowledges proposals first
             sync.isAcked = true;
+            sync.progressNanos = clock.now().nanos();
             server.acknowledgedNewLeader(link);
         }
+    }
+
+    /** Handles the ACK of NEWLEADER again, now that the learner has been sent the commits that it missed meanwhile (ZAB-R38). */
+    void caughtUp(LearnerLink link) {
+        server.acknowledgedNewLeader(link);
     }
 
     private static void require(int type, QuorumPacket packet) {

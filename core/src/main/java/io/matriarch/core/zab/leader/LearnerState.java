@@ -32,7 +32,7 @@ sealed interface LearnerState
     /** The learner is being sent what it lacks, followed by NEWLEADER. Transactions committed meanwhile stay pinned in memory. */
     final class Synchronizing implements LearnerState {
         final long heardNanos;
-        /** When the connection last took a part of the history. */
+        /** When the connection last took a part of the history, or the learner acknowledged NEWLEADER. */
         long progressNanos;
         /** Whether the learner is sent a snapshot instead of a DIFF. */
         boolean takesSnapshot;
@@ -55,6 +55,9 @@ sealed interface LearnerState
 
         boolean isAcked;
 
+        /** The estimated heap that the entries from the log take at a learner that keeps them until NEWLEADER. */
+        long sentHeapBytes;
+
         Synchronizing(AwaitingHistory before, boolean takesSnapshot, long appliedBytesBefore) {
             this.heardNanos = before.heardNanos;
             this.progressNanos = before.heardNanos;
@@ -74,17 +77,18 @@ sealed interface LearnerState
     /** A read of the log up to {@code upTo}. Once DIFF has been sent, the synchronization cannot fall back to SNAP. */
     final class LogPart {
         final Zxid upTo;
-        /** The last commit when the read started. Only later ones make the recent commits grow. */
-        final Zxid startedAt;
+        /** The value of {@code History.appendedHeapBytes()} from which writes count toward {@link ReplicationPressure}. */
+        long pressureFromBytes;
 
+        /** Whether the learner has its base, from DIFF or from an earlier part of the synchronization. */
         boolean isDiffSent;
 
-        /** The estimated heap that the entries sent so far take at the learner, which keeps them until NEWLEADER. */
-        long sentHeapBytes;
+        boolean isReading;
 
-        LogPart(Zxid upTo, Zxid startedAt) {
-            this.startedAt = startedAt;
+        LogPart(Zxid upTo, long pressureFromBytes, boolean isDiffSent) {
             this.upTo = upTo;
+            this.pressureFromBytes = pressureFromBytes;
+            this.isDiffSent = isDiffSent;
         }
     }
 }

@@ -69,7 +69,9 @@ final class ReplicationPressure {
 
     private Pressure ofSynchronizing(LearnerState.Synchronizing sync) {
         FrozenTree snapshot = sync.snapshot;
-        long tailBytes = bytesAfter(sync.logPart == null ? sync.sentThrough : sync.logPart.startedAt);
+        long tailBytes = sync.logPart == null
+                ? bytesAfter(sync.sentThrough)
+                : zab.history().appendedHeapBytes() - sync.logPart.pressureFromBytes;
         Pressure pressure = snapshot == null
                 ? buffers.pressure(tailBytes, 1)
                 : buffers.pressure(tailBytes, snapshot.progress()).max(buffers.pressure(snapshot));

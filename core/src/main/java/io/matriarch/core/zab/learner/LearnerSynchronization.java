@@ -364,6 +364,10 @@ final class LearnerSynchronization {
                 && buffer.isFull()
                 && buffer.committed().epoch() == epoch) {
             buffer.drain();
+            // A Matriarch leader may send any amount from its log (ZAB-R38).
+            if (buffer.isFull() && buffer.isLeaderMatriarch()) {
+                exit.because("the transactions after a reconfiguration do not fit into the heap");
+            }
         }
     }
 

@@ -33,7 +33,7 @@ public final class Capabilities {
     /** Sent only by a learner: its configuration files were reverted, so it may have been a voter without knowing it (ADR 7). */
     public static final int REVERTED = 0x0200;
 
-    /** Delays writes as a leader when a learner sends SLOWDOWN (ZAB-R36). */
+    /** Delays writes as a leader when a learner sends SLOWDOWN (ZAB-R36). Logs commits before UPTODATE as a learner (ZAB-R38). */
     public static final int SLOWS_DOWN = 0x0400;
 
     /** Echoes KEEPALIVE as a leader or an observer master, and may send it as a learner (ZAB-R31). */
