@@ -52,8 +52,8 @@ final class HistoryArchiver {
      *
      * @param committed a transaction that this server knows to be committed; {@link Zxid#NONE} if there is none
      */
-    void saveIfMayBeCommitted(Zxid to, Zxid last, Zxid committed) throws IOException {
-        if (last.isAfter(to) && (committed.isAfter(to) || losesMoreThanProposals(to))) {
+    void saveIfMayBeCommitted(Zxid to, Zxid last, Zxid committed, LogIndex index) throws IOException {
+        if (last.isAfter(to) && (committed.isAfter(to) || losesMoreThanProposals(to, index))) {
             keep(to, DiscardReason.LEADER, "history after " + to + ", up to " + last);
         }
     }
@@ -156,23 +156,22 @@ final class HistoryArchiver {
 
     // --- deciding whether to save a copy ---
 
-    private boolean losesMoreThanProposals(Zxid to) throws IOException {
+    private boolean losesMoreThanProposals(Zxid to, LogIndex index) throws IOException {
         List<NumberedFile> snapshots = layout.snapshots();
         if (!snapshots.isEmpty() && snapshots.get(0).zxid().isAfter(to)) {
             return true; // Snapshots contain only committed transactions.
         }
         boolean isNewDatabase =
                 snapshots.stream().allMatch(snapshot -> snapshot.zxid().equals(Zxid.ZERO));
-        long kept = 0;
         long dropped = 0;
         long firstEpoch = -1;
         long firstMillis = 0;
-        for (NumberedFile log : isNewDatabase ? layout.logs() : LogCursor.logsFrom(layout.logs(), to)) {
+        for (NumberedFile log : LogCursor.logsFrom(layout.logs(), to)) {
             try (LogReader reader = LogReader.open(files, log.path())) {
+                index.seek(reader, log.zxid(), to);
                 for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
                     Zxid zxid = record.entry().zxid();
                     if (!zxid.isAfter(to)) {
-                        kept++;
                         continue;
                     }
                     long millis = millisOf(record);
@@ -180,10 +179,22 @@ final class HistoryArchiver {
                     firstEpoch = dropped == 0 ? zxid.epoch() : firstEpoch;
                     dropped++;
                     // Uncommitted proposals cannot span epochs, because the next leader kept those of the older epoch.
-                    // They can be the majority of the records only in a new database.
-                    if (zxid.epoch() != firstEpoch
-                            || millis - firstMillis > UNFINISHED_MILLIS
-                            || (isNewDatabase && dropped > Math.max(kept, MAX_IN_FLIGHT_PROPOSALS))) {
+                    if (zxid.epoch() != firstEpoch || millis - firstMillis > UNFINISHED_MILLIS) {
+                        return true;
+                    }
+                }
+            }
+        }
+        // The discarded records can be the majority only in a new database.
+        return isNewDatabase && dropped > MAX_IN_FLIGHT_PROPOSALS && !keepsAtLeast(dropped, to);
+    }
+
+    private boolean keepsAtLeast(long count, Zxid to) throws IOException {
+        long kept = 0;
+        for (NumberedFile log : layout.logs()) {
+            try (LogReader reader = LogReader.open(files, log.path())) {
+                for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
+                    if (!record.entry().zxid().isAfter(to) && ++kept == count) {
                         return true;
                     }
                 }

@@ -34,6 +34,7 @@ final class PendingChange {
     private final FileSystem files;
     private final DataDirLayout layout;
     private final AtomicFile mark;
+    private final LogIndex index;
 
     /** The type of change. */
     enum Kind {
@@ -44,6 +45,11 @@ final class PendingChange {
     }
 
     PendingChange(FileSystem files, DataDirLayout layout) {
+        this(files, layout, new LogIndex());
+    }
+
+    PendingChange(FileSystem files, DataDirLayout layout, LogIndex index) {
+        this.index = index;
         this.files = files;
         this.layout = layout;
         this.mark = new AtomicFile(files, layout.snapshotDirectory(), NAME);
@@ -159,6 +165,7 @@ final class PendingChange {
         long firstAbove = -1;
         long kept = 0;
         try (LogReader reader = LogReader.open(files, log.path())) {
+            index.seek(reader, log.zxid(), to);
             for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
                 Zxid zxid = record.entry().zxid();
                 if (zxid.isAfter(to)) {

@@ -297,7 +297,7 @@ public final class StorageLane {
             return;
         }
         snapshots.abandonAll();
-        lastLogged = new Truncation(files, layout, marks, notices).cutTo(to, lastLogged) ? to : Zxid.NONE;
+        lastLogged = new Truncation(files, layout, marks, index, notices).cutTo(to, lastLogged) ? to : Zxid.NONE;
         contiguity.truncated(to);
         index.forgetAbove(lastLogged);
     }
@@ -325,7 +325,7 @@ public final class StorageLane {
         } else if (repair != null || effect.keepsCopy()) {
             former.keepSuspect();
         } else {
-            former.saveIfMayBeCommitted(effect.zxid(), lastLogged, marks.verified());
+            former.saveIfMayBeCommitted(effect.zxid(), lastLogged, marks.verified(), index);
         }
         if (repair != null) {
             repair.discard();

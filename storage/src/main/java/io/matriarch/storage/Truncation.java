@@ -16,12 +16,14 @@ final class Truncation {
     private final PendingChange pending;
     private final Notices notices;
     private final DurableMarks marks;
+    private final LogIndex index;
 
-    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, Notices notices) {
+    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, LogIndex index, Notices notices) {
+        this.index = index;
         this.marks = marks;
         this.files = files;
         this.layout = layout;
-        this.pending = new PendingChange(files, layout);
+        this.pending = new PendingChange(files, layout, index);
         this.notices = notices;
     }
 
@@ -32,7 +34,7 @@ final class Truncation {
     boolean cutTo(Zxid to, Zxid last) throws IOException {
         boolean isPossible = leadsTo(to);
         if (isPossible) {
-            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last, marks.verified());
+            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last, marks.verified(), index);
         }
         if (!isPossible) {
             notices.add("set logs and snapshots in " + layout.snapshotDirectory()

@@ -50,7 +50,7 @@ class HistoryCopyTest {
 
     private boolean isCopiedBeforeTruncation(List<LogEntry> log, Zxid to) throws IOException {
         files.put(logPath("1.1"), logOf(log));
-        archiver(files).saveIfMayBeCommitted(to, log.get(log.size() - 1).zxid(), Zxid.NONE);
+        archiver(files).saveIfMayBeCommitted(to, log.get(log.size() - 1).zxid(), Zxid.NONE, new LogIndex());
         return !files.list(LOGS).isEmpty();
     }
 

@@ -8,9 +8,11 @@ import io.matriarch.core.port.Event.LogRead.Progress;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +58,46 @@ class SynchronizationCostTest {
             default -> lane.readLog(new Effect.ReadLog(1, position, position.next(), 0));
         }
         return opened.size();
+    }
+
+    @Test
+    void aTruncationReadsALongLogOnce() {
+        AtomicLong readBytes = new AtomicLong();
+        FileSystem counting = new ForwardingFileSystem(new MemoryFileSystem()) {
+            @Override
+            public ReadableFile openForReading(String path) throws IOException {
+                return new CountingFile(super.openForReading(path), readBytes);
+            }
+        };
+        StorageLane lane =
+                StorageLane.open(counting, Histories.options().withPreAllocBytes(16 << 20), new RecoveredHistory());
+        for (int counter = 1; counter <= 1_200; counter++) {
+            lane.perform(Histories.append(counter, Histories.entry(Zxid.of(1, counter), 1, 10_000)));
+        }
+
+        lane.perform(new Effect.Truncate(1, Zxid.of(1, 1_180)));
+
+        assertThat(readBytes.get()).isBetween(11_800_000L, 18_000_000L);
+        assertThat(Histories.recover(counting).zxids()).hasSize(1_180);
+    }
+
+    private record CountingFile(FileSystem.ReadableFile file, AtomicLong readBytes) implements FileSystem.ReadableFile {
+        @Override
+        public long size() throws IOException {
+            return file.size();
+        }
+
+        @Override
+        public int read(long position, ByteBuffer target) throws IOException {
+            int count = file.read(position, target);
+            readBytes.addAndGet(count);
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
     }
 
     /** ZooKeeper leaves these files if it truncates to 3 after a fuzzy snapshot of 2 to 5, and then logs 4 and 5 again. */
