@@ -22,7 +22,8 @@ final class SyncKeys {
                     "snapshotSizeFactor", ReplicationConfig.DEFAULT.snapshotSizeFactor())
             .lenient()
             .doc("A lagging server is synchronized from the log if it missed at most this fraction of the snapshot"
-                    + " size. Otherwise it receives a snapshot.")
+                    + " size. Otherwise it receives a snapshot."
+                    + " As in ZooKeeper, the first of the log files that it needs does not count.")
             .explain(
                     "a lagging server is synchronized from the log if it missed at most {} times the snapshot size,"
                             + " otherwise from a snapshot",
