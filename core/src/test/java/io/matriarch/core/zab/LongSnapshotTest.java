@@ -25,8 +25,9 @@ class LongSnapshotTest {
     private static final long SESSION = 0x100000000000001L;
 
     @Test
-    void aLearnerIsDroppedIfTheLogMovesOnTooFarWhileItTakesASnapshot() {
-        PeerFixture leader = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)));
+    void aLearnerIsDroppedIfTheLogMovesOnTooFarWhileItTakesASnapshot_andReadingTheLogIsDisabled() {
+        PeerFixture leader = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)))
+                .with(ReplicationConfig.DEFAULT.withWindow(ReplicationConfig.DEFAULT.windowEntries(), -1));
         ScriptedLearner two = leader.leadsWith(2).get(0);
         two.forwards(SESSION, 0, new Request.CreateSession(1000)).ack(z(2, 1));
         ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);

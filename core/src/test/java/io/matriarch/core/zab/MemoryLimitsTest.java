@@ -237,8 +237,9 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void disconnectsALearnerAsSoonAsItsSnapshotIsTooOldToCatchUpFrom() {
-        ScriptedLearner paused = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
+    void disconnectsABackupAsSoonAsItsSnapshotIsTooOldToCatchUpFrom() {
+        ScriptedLearner paused =
+                leader.learner(1_000_000_000).ofObservers().followerInfo(1).ackEpoch(-1, Zxid.NONE);
 
         for (long written = 0; written <= BUDGET.heapBytes(); written += 50_000) {
             write(new Request.SetData("/", bytes(50_000), -1));

@@ -50,6 +50,13 @@ class OvertakenLearnerTest {
         }
     }
 
+    private void writeLargeZnodes() {
+        for (int i = 0; i < 4; i++) {
+            two.forwards(WRITER, ++cxid, new Request.SetData(path(z(1, 2 + i)), Bytes.wrap(new byte[70_000]), -1))
+                    .ack(leader.status().lastLogged());
+        }
+    }
+
     /** Waits until the leader stops delaying writes for a learner without progress, and then writes. */
     private void overtake(int count) {
         for (int millis = 0; millis <= 1_000; millis += PeerFixture.TICK) {
@@ -132,6 +139,30 @@ class OvertakenLearnerTest {
         ScriptedLearner one = leader.learner(1).followerInfo(2).ackEpoch(-1, z(2, 1));
         overtake(30);
         requireComplete(one.ackNewLeader());
+    }
+
+    @Test
+    void r38_anOvertakenSnapshotIsCompleted_andNoLongerDelaysWrites() {
+        writeLargeZnodes();
+        ScriptedLearner one = leader.learner(1).followerInfo(2).ackEpoch(-1, Zxid.NONE);
+        overtake(40);
+        leader.step(new Event.LinkWritable(one.link()));
+        write(20);
+        assertThat(leader.status().lastCommitted()).isEqualTo(z(2, 65));
+        assertThat(one.ackNewLeader().got()).contains("SNAP (2,5)", "UPTODATE").doesNotContain("CLOSED");
+        assertThat(one.packets(PacketType.PROPOSAL)).doesNotHaveDuplicates().hasSize(60);
+    }
+
+    @Test
+    void r38_aSnapshotThatRetainsTooMuchStartsAgain() {
+        writeLargeZnodes();
+        ScriptedLearner one = leader.learner(1).followerInfo(2).ackEpoch(-1, Zxid.NONE);
+        overtake(40);
+        assertThat(one.got()).doesNotContain("CLOSED");
+        leader.peer().buffers().fixAt(3_000);
+        writeLargeZnodes();
+        assertThat(one.got()).endsWith("CLOSED");
+        assertThat(leader.learner(1).synchronizes(2, -1, Zxid.NONE).got()).contains("UPTODATE");
     }
 
     @Test

@@ -351,10 +351,7 @@ final class LeaderSynchronization {
         }
     }
 
-    /**
-     * Ends the snapshots and backlogs of learners that can no longer catch up from memory. Their views of the tree would keep the old
-     * data of every znode that is overwritten.
-     */
+    /** Checks the snapshots and backlogs that are being sent. They keep overwritten data and evicted commits in memory. */
     void dropOvertaken() {
         if (history.recentCommits().isPinned()) {
             for (LearnerLink link : links.copy()) {
@@ -366,38 +363,39 @@ final class LeaderSynchronization {
         }
     }
 
-    /** Returns whether the learner cannot continue from memory. It then continues from the log, or is disconnected. */
+    /** Returns whether the learner cannot continue from memory. It then continues from the log after any snapshot, or is disconnected. */
     private boolean divertIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
-        boolean hasLost =
-                hasLost(sync) || (sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot));
-        if (hasLost && canContinueFromLog(link, sync)) {
-            // The range includes what is still in memory, because the next commits will evict that.
-            sync.backlog = null;
-            beginLogPart(link, sync, upTo(), true);
-        } else if (hasLost) {
+        boolean retainsTooMuch = sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot);
+        if (!hasLost(sync) && !retainsTooMuch) {
+            return false;
+        }
+        if (retainsTooMuch || !canContinueFromLog(link, sync)) {
             warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into"
                     + " this server's heap. If this repeats, check that server's disk and network, or raise -Xmx here");
             links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
+        } else if (sync.snapshot == null) {
+            // The range includes what is still in memory, because the next commits will evict that.
+            sync.backlog = null;
+            beginLogPart(link, sync, upTo(), true);
         }
-        return hasLost;
+        return true;
     }
 
     /**
-     * ZAB-R38. After NEWLEADER, the learner must log commits as they arrive, which it cannot do past a reconfiguration. No write waits for a
-     * tool, so a tool might never catch up.
+     * ZAB-R38. After NEWLEADER, the learner must log commits as they arrive, which it cannot do past a reconfiguration. No write waits for
+     * a tool, so a tool might never catch up.
      */
     private boolean canContinueFromLog(LearnerLink link, LearnerState.Synchronizing sync) {
         Zxid configured = new Zxid(membership.committed().version());
         boolean missesReconfiguration = configured.counter() > 0 && configured.isAfter(sync.sentThrough);
-        return sync.snapshot == null
-                && history.config().readsLog()
+        return history.config().readsLog()
                 && !link.isTool(membership)
                 && (sync.newLeader == null || (link.has(Capabilities.SLOWS_DOWN) && !missesReconfiguration));
     }
 
     /** Whether entries that the learner still needs were evicted from memory, which would leave a gap (ZAB-R10, ZAB-D8). */
     private boolean hasLost(LearnerState.Synchronizing sync) {
-        return history.recentCommits().base().isAfter(sync.sentThrough);
+        return sync.isOvertakenBy(history.recentCommits());
     }
 
     /** Sends the {@code rest} of the history, followed by NEWLEADER. */

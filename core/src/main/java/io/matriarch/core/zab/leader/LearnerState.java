@@ -2,6 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.zab.log.RecentCommits;
 import io.matriarch.wire.Zxid;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,11 @@ sealed interface LearnerState
             this.sentThrough = before.logEnd;
             this.takesSnapshot = takesSnapshot;
             this.appliedBytesBefore = appliedBytesBefore;
+        }
+
+        /** Whether {@code window} has evicted a commit that the learner still needs. */
+        boolean isOvertakenBy(RecentCommits window) {
+            return window.base().isAfter(sentThrough);
         }
     }
 

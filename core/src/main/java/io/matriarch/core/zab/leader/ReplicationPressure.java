@@ -69,9 +69,7 @@ final class ReplicationPressure {
 
     private Pressure ofSynchronizing(LearnerState.Synchronizing sync) {
         FrozenTree snapshot = sync.snapshot;
-        long tailBytes = sync.logPart == null
-                ? bytesAfter(sync.sentThrough)
-                : zab.history().appendedHeapBytes() - sync.logPart.pressureFromBytes;
+        long tailBytes = tailBytesOf(sync);
         Pressure pressure = snapshot == null
                 ? buffers.pressure(tailBytes, 1)
                 : buffers.pressure(tailBytes, snapshot.progress()).max(buffers.pressure(snapshot));
@@ -81,6 +79,14 @@ final class ReplicationPressure {
         // A learner shows no progress while it installs a snapshot. Pings wait behind writes, and the shortest session
         // has two ticks.
         return zab.now().millisSince(sync.progressNanos) < zab.limits().tickMillis() ? Pressure.HIGH : Pressure.NONE;
+    }
+
+    private long tailBytesOf(LearnerState.Synchronizing sync) {
+        if (sync.logPart != null) {
+            return zab.history().appendedHeapBytes() - sync.logPart.pressureFromBytes;
+        }
+        // Delaying writes cannot bring back evicted commits. The learner will need the log (ZAB-R38).
+        return sync.isOvertakenBy(zab.history().recentCommits()) ? 0 : bytesAfter(sync.sentThrough);
     }
 
     private boolean isRecent(long nanos) {
