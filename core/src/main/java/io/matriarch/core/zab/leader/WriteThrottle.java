@@ -32,6 +32,12 @@ final class WriteThrottle {
 
     private static final int BRIEF_MILLIS = 1_000;
 
+    /**
+     * A client's pings wait behind its write. It may have been idle for a third of its session timeout, and disconnects after two thirds
+     * without a response. A request therefore waits for at most that timeout divided by this number.
+     */
+    private static final int SESSION_TIMEOUT_DIVISOR = 4;
+
     enum Kind {
         WRITE,
         SYNC,
@@ -47,6 +53,9 @@ final class WriteThrottle {
     /** Delayed requests, oldest first. */
     private static final class Lane {
         final Deque<Delayed> requests = new ArrayDeque<>();
+        /** The requests that no later one is due before, so the first has the earliest deadline. */
+        final Deque<Delayed> urgent = new ArrayDeque<>();
+
         final Map<Object, Integer> countByOrder = new HashMap<>();
         long heapBytes;
 
@@ -55,17 +64,28 @@ final class WriteThrottle {
         }
 
         boolean isDue(Now now) {
-            return !requests.isEmpty() && now.isAtOrAfter(requests.element().dueNanos);
+            return !urgent.isEmpty() && now.isAtOrAfter(urgent.element().dueNanos);
+        }
+
+        private void trackDeadline(Delayed request) {
+            while (!urgent.isEmpty() && urgent.getLast().dueNanos - request.dueNanos > 0) {
+                urgent.removeLast();
+            }
+            urgent.add(request);
         }
 
         void add(Delayed request) {
             requests.add(request);
+            trackDeadline(request);
             heapBytes += request.heapBytes;
             request.orders.forEach(order -> countByOrder.merge(order, 1, Integer::sum));
         }
 
         void runFirst() {
             Delayed first = requests.remove();
+            if (urgent.element().dueNanos == first.dueNanos) {
+                urgent.remove();
+            }
             removed(first);
             first.request.run();
         }
@@ -73,6 +93,8 @@ final class WriteThrottle {
         void forget(LearnerLink link) {
             requests.stream().filter(request -> request.origin == link).forEach(this::removed);
             requests.removeIf(request -> request.origin == link);
+            urgent.clear();
+            requests.forEach(this::trackDeadline);
         }
 
         private void removed(Delayed request) {
@@ -119,11 +141,16 @@ final class WriteThrottle {
         }
         long entryBytes = ReplicationMemory.ENTRY_BYTES + HeapEstimate.ofArray(sizeBytes);
         boolean isBrief = !isBehindDelayed && mayWaitBriefly(sessionId, entryBytes);
-        long syncMillis = zab.limits().syncMillis();
-        long dueNanos = zab.now().plusMillis(isBrief ? Math.min(BRIEF_MILLIS, syncMillis) : syncMillis);
+        long limitMillis = maxDelayMillis(sessionId);
+        long dueNanos = zab.now().plusMillis(isBrief ? Math.min(BRIEF_MILLIS, limitMillis) : limitMillis);
         // The requests of this server's own clients are already counted.
         (isBrief ? brief : delayed)
                 .add(new Delayed(origin, orders, origin == null ? 0 : entryBytes, dueNanos, request));
+    }
+
+    private long maxDelayMillis(long sessionId) {
+        int timeoutMillis = zab.history().tree().sessions().getOrDefault(sessionId, Integer.MAX_VALUE);
+        return Math.min(zab.limits().syncMillis(), timeoutMillis / SESSION_TIMEOUT_DIVISOR);
     }
 
     private boolean mayWaitBriefly(long sessionId, long entryBytes) {
