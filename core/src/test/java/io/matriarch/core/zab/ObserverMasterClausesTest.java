@@ -13,6 +13,7 @@ import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.leader.SessionRoutes;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Forwarding;
@@ -158,6 +159,8 @@ class ObserverMasterClausesTest {
         assertThat(observer.got()).doesNotContain("CLOSED");
         script.proposes(entry(2, 2)).commits(z(2, 2));
         assertThat(observer.got()).endsWith("CLOSED");
+        assertThat(follower.traced(TraceEvent.Warning.class))
+                .anySatisfy(warning -> assertThat(warning.text()).contains("server 5", "observerMaster.sizeLimit"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.matriarch.core.peer.Entries.path;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R38: a synchronization continues from the log if the leader's memory no longer has the commits that it needs. */
 class OvertakenLearnerTest {
@@ -37,7 +39,9 @@ class OvertakenLearnerTest {
     @BeforeEach
     void lead() {
         leader.restartWith(
-                        leader.defaultConfig(1_000).replicationBytes(300_000),
+                        leader.defaultConfig(1_000)
+                                .replicationBytes(300_000)
+                                .memory(new MemoryBudget(1L << 30, 3 << 20)),
                         leader.disk().recovered())
                 .step(new Event.TimePassed());
         two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 5));
@@ -125,6 +129,21 @@ class OvertakenLearnerTest {
                 .isBetween(9L, 11L);
     }
 
+    /** The client's pings wait behind its write. The fixture's syncLimit is above all these bounds. */
+    @ParameterizedTest
+    @ValueSource(ints = {400, 800, 1_200})
+    void r36_aWriteWaitsForAQuarterOfItsSessionTimeout_alsoBehindOtherWrites(int timeoutMillis) {
+        ScriptedLearner one = joins();
+        overtake(200);
+        two.forwards(WRITER + 1, 0, new Request.CreateSession(timeoutMillis));
+        one.ack(z(2, 0));
+        write(20);
+        two.forwards(WRITER + 1, 7_777, new Request.SetData("/", Bytes.wrap(new byte[70_000]), -1));
+        assertThat(leader.afterMillis(timeoutMillis / 4 - 50).logged())
+                .noneMatch(txn -> txn.header().cxid() == 7_777);
+        assertThat(leader.afterMillis(50).logged()).anyMatch(txn -> txn.header().cxid() == 7_777);
+    }
+
     @Test
     void r6_anOlderLearnerGetsNoCommitBetweenNewLeaderAndUpToDate() {
         ScriptedLearner one = leader.learner(1).ofOurs().followerInfo(2).ackEpoch(-1, z(2, 1));
@@ -163,6 +182,19 @@ class OvertakenLearnerTest {
         writeLargeZnodes();
         assertThat(one.got()).endsWith("CLOSED");
         assertThat(leader.learner(1).synchronizes(2, -1, Zxid.NONE).got()).contains("UPTODATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void r38_onlyALearnerThatBuffersEverythingIsLimitedByItsHeap(boolean buffersAll) {
+        write(30);
+        ScriptedLearner one = buffersAll ? leader.learner(1).followerInfo(2).ackEpoch(-1, z(2, 1)) : joins();
+        overtake(200);
+        if (buffersAll) {
+            assertThat(one.takesSnapshot().got()).endsWith("CLOSED");
+        } else {
+            requireComplete(one.ackNewLeader());
+        }
     }
 
     @Test

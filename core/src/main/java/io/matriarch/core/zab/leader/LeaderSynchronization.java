@@ -30,7 +30,7 @@ final class LeaderSynchronization {
     /** The estimated heap overhead of a decoded transaction on a learner, excluding its payload and strings. */
     private static final int PROPOSAL_BYTES = 300;
 
-    /** While a learner catches up after NEWLEADER, clients may write one byte for this many that it receives, so its lag shrinks. */
+    /** While an overtaken learner catches up, clients may write one byte for this many that it receives, so its lag shrinks. */
     private static final int CATCH_UP_RATIO = 4;
 
     private final History history;
@@ -164,18 +164,19 @@ final class LeaderSynchronization {
 
     // --- DIFF from the log on disk (ZAB-8.1 case 5, ZAB-R11) ------------------------------------------------------
 
-    private void beginLogPart(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo, boolean isDiffSent) {
+    private void beginLogPart(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo, boolean isContinuation) {
         long uncommittedBytes = history.between(upTo(), history.lastLogged()).stream()
                 .mapToLong(ReplicationMemory::bytesOf)
                 .sum();
-        sync.logPart = new LearnerState.LogPart(upTo, history.appendedHeapBytes() - uncommittedBytes, isDiffSent);
+        sync.logPart = new LearnerState.LogPart(upTo, history.appendedHeapBytes() - uncommittedBytes, isContinuation);
         readNext(link, sync);
     }
 
     private void readNext(LearnerLink link, LearnerState.Synchronizing sync) {
         if (sync.logPart != null && !sync.logPart.isReading) {
             sync.logPart.isReading = true;
-            double sizeFactor = sync.logPart.isDiffSent ? 0 : history.config().snapshotSizeFactor();
+            double sizeFactor =
+                    sync.logPart.isContinuation ? 0 : history.config().snapshotSizeFactor();
             out.emit(new Effect.ReadLog(link.id.value(), sync.sentThrough, sync.logPart.upTo, sizeFactor));
         }
     }
@@ -201,7 +202,8 @@ final class LeaderSynchronization {
             return;
         }
         for (LogEntry entry : read.entries()) {
-            if (sync.isAcked) {
+            // Such a learner applies or logs what it cannot buffer (ZAB-R35, ZAB-R38).
+            if (part.isContinuation && link.has(Capabilities.SLOWS_DOWN)) {
                 part.pressureFromBytes += ReplicationMemory.bytesOf(entry) / CATCH_UP_RATIO;
             } else {
                 sync.sentHeapBytes += PROPOSAL_BYTES
@@ -216,8 +218,8 @@ final class LeaderSynchronization {
             switchToSnapshot(link, sync);
             return;
         }
-        if (!sync.isAcked && sync.sentHeapBytes > history.memory().treeLimitBytes()) {
-            abandonLog(link, "the missing part of the log is too large for its heap");
+        if (sync.sentHeapBytes > history.memory().treeLimitBytes()) {
+            abandonLog(link, "the missing part of the log exceeds this server's tree limit");
             return;
         }
         boolean isDone = read.progress() == Event.LogRead.Progress.DONE;
@@ -370,15 +372,20 @@ final class LeaderSynchronization {
             return false;
         }
         if (retainsTooMuch || !canContinueFromLog(link, sync)) {
-            warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into"
-                    + " this server's heap. If this repeats, check that server's disk and network, or raise -Xmx here");
-            links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
+            restart(link, "this server's heap", "-Xmx");
         } else if (sync.snapshot == null) {
             // The range includes what is still in memory, because the next commits will evict that.
             sync.backlog = null;
             beginLogPart(link, sync, upTo(), true);
         }
         return true;
+    }
+
+    /** Disconnects a learner because the writes during its synchronization exceed {@code limit}, which {@code setting} raises. */
+    void restart(LearnerLink link, String limit, String setting) {
+        warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into " + limit
+                + ". If this repeats, check that server's disk and network, or raise " + setting + " here");
+        links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
     }
 
     /**

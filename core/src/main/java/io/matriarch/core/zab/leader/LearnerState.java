@@ -83,6 +83,8 @@ sealed interface LearnerState
     /** A read of the log up to {@code upTo}. Once DIFF has been sent, the synchronization cannot fall back to SNAP. */
     final class LogPart {
         final Zxid upTo;
+        /** Whether this read continues an overtaken synchronization (ZAB-R38). */
+        final boolean isContinuation;
         /** The value of {@code History.appendedHeapBytes()} from which writes count toward {@link ReplicationPressure}. */
         long pressureFromBytes;
 
@@ -91,10 +93,11 @@ sealed interface LearnerState
 
         boolean isReading;
 
-        LogPart(Zxid upTo, long pressureFromBytes, boolean isDiffSent) {
+        LogPart(Zxid upTo, long pressureFromBytes, boolean isContinuation) {
             this.upTo = upTo;
             this.pressureFromBytes = pressureFromBytes;
-            this.isDiffSent = isDiffSent;
+            this.isContinuation = isContinuation;
+            this.isDiffSent = isContinuation;
         }
     }
 }

@@ -195,8 +195,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
             if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    links.drop(
-                            link, heldBackBytes + " bytes were committed while " + link.who() + " was synchronizing");
+                    synchronization.restart(
+                            link, zab.observers().heldBackBytes() + " bytes", "observerMaster.sizeLimit");
                 }
             }
         }
