@@ -37,6 +37,9 @@ final class LeaderConnectChecks {
 
     private long failedNanos;
 
+    /** The rounds that the server has started since then. Round numbers do not show them all, because it can return to a peer's. */
+    private long roundsSinceFailure;
+
     LeaderConnectChecks(int sid) {
         this.sid = sid;
     }
@@ -83,6 +86,10 @@ final class LeaderConnectChecks {
             if (isTimeOver && hasTimePassed) {
                 failed = decided;
                 failedNanos = localNanos;
+                roundsSinceFailure = 0;
+            }
+            if (event instanceof TraceEvent.ElectionStarted) {
+                roundsSinceFailure++;
             }
             ended(); // learning a new configuration also restarts the election (seed 7784)
             if (event instanceof TraceEvent.RoleChanged changed && changed.to() != PeerState.LOOKING) {
@@ -96,7 +103,7 @@ final class LeaderConnectChecks {
         TraceEvent.Vote before = failed;
         TraceEvent.Vote now = decision.vote();
         boolean isSoon = before != null
-                && now.round() - before.round() < PASSED_OVER_ROUNDS
+                && Math.max(roundsSinceFailure, now.round() - before.round()) < PASSED_OVER_ROUNDS
                 && (localNanos - failedNanos) / 1_000_000 < PASSED_OVER_MILLIS;
         require(
                 !isSoon
