@@ -198,6 +198,21 @@ class OvertakenLearnerTest {
     }
 
     @Test
+    void r38_aLostConnectionEndsTheRead_andDelayedWritesResume() {
+        ScriptedLearner one = joins();
+        overtake(40);
+        one.ack(z(2, 0));
+        write(15);
+        assertThat(leader.status().lastLogged()).isLessThan(z(2, 56));
+
+        one.disconnects();
+
+        assertThat(leader.disk().openReads()).isZero();
+        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 56));
+        requireComplete(joins().ackNewLeader());
+    }
+
+    @Test
     void r38_anUnreadableLogEndsInASnapshot() {
         ScriptedLearner one = joins();
         overtake(30);
