@@ -111,6 +111,7 @@ class ModuleDependenciesTest {
                 "io.matriarch.wire..",
                 "com.sun.management..",
                 "org.HdrHistogram..",
+                "org.awaitility..",
                 "org.apache.zookeeper.client..");
         noClasses()
                 .that()

@@ -1,5 +1,6 @@
 package io.matriarch.harness.ensemble;
 
+import io.matriarch.harness.await.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
