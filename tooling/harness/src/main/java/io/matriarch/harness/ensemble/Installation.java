@@ -1,13 +1,13 @@
 package io.matriarch.harness.ensemble;
 
-import java.io.BufferedReader;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,26 +55,17 @@ public final class Installation {
     /**
      * Runs the launcher once, so that one-time work such as building is not part of a measured start.
      * @param output receives the launcher's output
-     * @throws IOException if the launcher fails or takes more than ten minutes
+     * @throws IOException if the launcher fails
      */
     public static void prepare(Consumer<String> output) throws IOException {
-        Process process = new ProcessBuilder(launcher().toString(), "--version")
-                .redirectErrorStream(true)
-                .start();
-        ChildProcesses.started(process);
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                output.accept(line);
+        try (ChildProcess process =
+                ProcessCommand.of(launcher().toString(), "--version").start()) {
+            process.reader().lines().forEach(output);
+            if (process.awaitExit(Duration.ofMinutes(10)) != 0) {
+                throw new IOException(launcher() + " --version failed");
             }
-            if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
-                throw new IOException(launcher() + " --version failed or timed out");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the launcher");
-        } finally {
-            process.destroyForcibly();
-            ChildProcesses.ended(process);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

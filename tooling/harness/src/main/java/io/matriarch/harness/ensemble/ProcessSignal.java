@@ -1,8 +1,8 @@
 package io.matriarch.harness.ensemble;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.concurrent.TimeUnit;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
+import java.time.Duration;
 
 /** Signals that the JDK's process API cannot send. */
 public enum ProcessSignal {
@@ -18,16 +18,12 @@ public enum ProcessSignal {
      * @throws IllegalStateException if there is no such process
      */
     public void sendTo(long pid) {
-        try {
-            Process signal = new ProcessBuilder("kill", "-" + name(), Long.toString(pid)).start();
-            if (!signal.waitFor(BOUND_SECONDS, TimeUnit.SECONDS) || signal.exitValue() != 0) {
+        // Benchmarks time this call, so it does not capture the output in files.
+        try (ChildProcess kill =
+                ProcessCommand.of("kill", "-" + name(), Long.toString(pid)).start()) {
+            if (kill.awaitExit(Duration.ofSeconds(BOUND_SECONDS)) != 0) {
                 throw new IllegalStateException("SIG" + name() + " could not be sent to process " + pid);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot send SIG" + name() + " to process " + pid, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while SIG" + name() + " was sent to process " + pid, e);
         }
     }
 }

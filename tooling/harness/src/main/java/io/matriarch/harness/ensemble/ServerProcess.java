@@ -1,8 +1,8 @@
 package io.matriarch.harness.ensemble;
 
 import io.matriarch.harness.await.Await;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,22 +85,16 @@ public final class ServerProcess implements AutoCloseable {
         }
         List<String> flags = new ArrayList<>(jvmFlags);
         flags.addAll(flavorJvmFlags.getOrDefault(flavor, List.of()));
-        List<String> command = new ArrayList<>(words);
-        command.addAll(
-                flavor.command(configFile(), directory, flavor == Flavor.APACHE ? apacheLibrary : launcher, flags));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.directory(directory.toFile());
-        builder.environment().keySet().removeAll(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS"));
-        builder.environment().putAll(flavor.environment(flags));
-        builder.redirectErrorStream(true);
-        builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-        try {
-            process = builder.start();
-            isEndWanted = false;
-            ChildProcesses.started(process);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + this, e);
-        }
+        process = ProcessCommand.of(flavor.command(
+                        configFile(), directory, flavor == Flavor.APACHE ? apacheLibrary : launcher, flags))
+                .wrappedIn(words)
+                .in(directory)
+                .withoutEnv(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS")::contains)
+                .env(flavor.environment(flags))
+                .appendOutputTo(log())
+                .start()
+                .process();
+        isEndWanted = false;
     }
 
     /** Starts another implementation on the same directory and ports. */
@@ -125,26 +119,12 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Sends SIGSTOP. The connections stay open, and {@link #kill} still works. */
     public void pause() {
-        signal("-STOP");
+        ProcessSignal.STOP.sendTo(pid());
     }
 
     /** Sends SIGCONT to continue after {@link #pause}. */
     public void resume() {
-        signal("-CONT");
-    }
-
-    private void signal(String name) {
-        try {
-            Process signal = new ProcessBuilder("kill", name, Long.toString(pid())).start();
-            if (!signal.waitFor(STOP_BOUND.toSeconds(), TimeUnit.SECONDS) || signal.exitValue() != 0) {
-                throw new IllegalStateException(this + " could not be sent " + name);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot send " + name + " to " + this, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + this + " was sent " + name, e);
-        }
+        ProcessSignal.CONT.sendTo(pid());
     }
 
     /**
