@@ -18,6 +18,7 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
     <!-- Provided, so that the class path of a module's tests gets these libraries only if that module declares them. -->
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.kerby</groupId><artifactId>kerb-simplekdc</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><scope>provided</scope></dependency>
   </dependencies>
 

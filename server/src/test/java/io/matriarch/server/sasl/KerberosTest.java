@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.harness.kerberos.KerberosRealm;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
@@ -48,7 +49,7 @@ class KerberosTest {
     @TempDir
     static Path dir;
 
-    private static TestKdc keys;
+    private static KerberosRealm realm;
 
     private final RecordedEvents atSmaller = new RecordedEvents();
     private final RecordedEvents atLarger = new RecordedEvents();
@@ -56,12 +57,13 @@ class KerberosTest {
 
     @BeforeAll
     static void startKdc() throws Exception {
-        keys = new TestKdc(dir, "zkquorum/localhost", "learner/localhost", "learner/elsewhere.example");
+        realm = new KerberosRealm(dir, "zkquorum/localhost", "learner/localhost", "learner/elsewhere.example");
+        realm.makeDefault();
     }
 
     @AfterAll
     static void stopKdc() throws Exception {
-        keys.close();
+        realm.close();
     }
 
     @BeforeEach
@@ -166,7 +168,7 @@ class KerberosTest {
         Watch watch = new Watch(start);
         List<String> warnings = new ArrayList<>();
         KerberosLogin login =
-                new KerberosLogin(keys.section("learner/localhost"), new KerberosModules(null), warnings::add, watch);
+                new KerberosLogin(realm.installSection("learner/localhost"), new KerberosModules(null), warnings::add, watch);
         Subject first = login.subject();
         Duration life = Duration.between(start, KerberosLogin.endOf(first));
         assertThat(life).isGreaterThan(Duration.ofMinutes(5));
@@ -177,7 +179,7 @@ class KerberosTest {
         assertThat(second).isNotSameAs(first);
         assertThat(warnings).isEmpty();
 
-        keys.stop();
+        realm.stopKdc();
         assertThat(login.subject()).isSameAs(second);
         assertThat(warnings).singleElement().asString().contains("the current ticket is valid until ");
         watch.now = start.plus(life.multipliedBy(2));
@@ -211,11 +213,11 @@ class KerberosTest {
     }
 
     private static QuorumSasl.Ticket ticket(String principal, String service, String host) {
-        return new QuorumSasl.Ticket(keys.section(principal), service, host);
+        return new QuorumSasl.Ticket(realm.installSection(principal), service, host);
     }
 
     private static QuorumSasl.Keys keys(String principal) {
-        return new QuorumSasl.Keys(keys.section(principal));
+        return new QuorumSasl.Keys(realm.installSection(principal));
     }
 
     private static QuorumSasl sasl(QuorumSasl.Initiator initiator, QuorumSasl.Acceptor acceptor) {

@@ -1,14 +1,14 @@
 package io.matriarch.compat.login;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.compat.Clients;
-import io.matriarch.compat.KerberosRealm;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.kerberos.KerberosRealm;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.Request;
@@ -35,7 +35,6 @@ class KerberosLoginTest {
     static final Servers SERVERS = Servers.onDemand();
 
     private static final Path FILES = Path.of("target", "compat", "KerberosLoginTest-files");
-    private static final String CONFIG = "java.security.krb5.conf";
 
     private static KerberosRealm realm;
 
@@ -43,12 +42,11 @@ class KerberosLoginTest {
     static void startKdc() throws Exception {
         realm = new KerberosRealm(FILES, "zookeeper/127.0.0.1", "other/127.0.0.1", "ann", "svc/host.example");
         realm.writeJaas("jaas.conf", realm.section("Server", "zookeeper/127.0.0.1"));
-        System.setProperty(CONFIG, realm.krb5Conf().toString());
+        realm.makeDefault();
     }
 
     @AfterAll
     static void stopKdc() throws Exception {
-        System.clearProperty(CONFIG);
         realm.close();
     }
 
@@ -137,20 +135,20 @@ class KerberosLoginTest {
     void ourServerNeedsNoKdc_forClientsThatHaveTickets() throws Exception {
         KerberosRealm lost = new KerberosRealm(FILES.resolve("lost"), "zookeeper/127.0.0.1", "ann");
         lost.writeJaas("jaas.conf", lost.section("Server", "zookeeper/127.0.0.1"));
-        System.setProperty(CONFIG, lost.krb5Conf().toString());
+        lost.makeDefault();
         Subject ann = lost.login("ann");
         LoginScript first = LoginScript.empty().step("ann", c -> login(c, ann, "zookeeper"));
         try (EnsembleProcess matriarch =
                 start("lost", Servers.underTest(), options -> lost.knownTo(options, "jaas.conf"))) {
             List<String> before = first.play(matriarch.server(1).clientAddress());
             assertThat(before).first().asString().endsWith("complete");
-            lost.close();
+            lost.stopKdc();
             matriarch.server(1).kill();
             matriarch.startAll();
             matriarch.awaitServing(Clients.SERVING_BOUND);
             assertThat(first.play(matriarch.server(1).clientAddress())).isEqualTo(before);
         } finally {
-            System.setProperty(CONFIG, realm.krb5Conf().toString());
+            realm.makeDefault();
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.matriarch.compat;
+package io.matriarch.harness.kerberos;
 
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.FreePorts;
@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
@@ -14,14 +15,17 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
+import org.jspecify.annotations.Nullable;
 
 /** The realm EXAMPLE.COM with a KDC of Apache Kerby on the loopback; the keys of all principals are in one file. */
 public final class KerberosRealm implements AutoCloseable {
     private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
+    private static final String CONFIG = "java.security.krb5.conf";
 
     private final SimpleKdcServer kdc;
     private final Path directory;
     private final Path keyTab;
+    private final Map<String, AppConfigurationEntry[]> installed = new ConcurrentHashMap<>();
 
     /** Starts the KDC, which knows these principals. */
     public KerberosRealm(Path directory, String... principals) throws KrbException, IOException {
@@ -35,7 +39,7 @@ public final class KerberosRealm implements AutoCloseable {
         kdc.setKdcTcpPort(FreePorts.next());
         kdc.init();
         kdc.start();
-        // The KDC takes its own away when it stops.
+        // The KDC deletes its own copy when it stops.
         Files.copy(this.directory.resolve("krb5.conf"), krb5Conf(), StandardCopyOption.REPLACE_EXISTING);
         Files.deleteIfExists(keyTab);
         kdc.createAndExportPrincipals(keyTab.toFile(), principals);
@@ -54,7 +58,7 @@ public final class KerberosRealm implements AutoCloseable {
     /** Has servers find the KDC, and their sections in a JAAS file of this name. */
     public EnsembleOptions knownTo(EnsembleOptions options, String jaasFile) {
         return options.withJvmFlag("-Djava.security.auth.login.config=" + directory.resolve(jaasFile))
-                .withJvmFlag("-Djava.security.krb5.conf=" + krb5Conf());
+                .withJvmFlag("-D" + CONFIG + "=" + krb5Conf());
     }
 
     /** Writes a JAAS file. */
@@ -67,29 +71,61 @@ public final class KerberosRealm implements AutoCloseable {
         return directory.resolve("realm.conf");
     }
 
-    /** Logs in to Kerberos in this process, which must have been told of {@link #krb5Conf}. */
+    /** Makes this the default realm of this JVM, until {@link #close}. */
+    public void makeDefault() {
+        System.setProperty(CONFIG, krb5Conf().toString());
+    }
+
+    /** Adds a section that logs in as {@code principal} to this JVM's JAAS configuration, until {@link #close}. Returns its name. */
+    public String installSection(String principal) {
+        String name = principal.replaceAll("[^a-z]", "-");
+        installed.put(name, entries(principal, /* storesKey= */ true));
+        Configuration.setConfiguration(configuration(installed));
+        return name;
+    }
+
+    /** Logs in as a client in this JVM. Requires {@link #makeDefault}. */
     public Subject login(String principal) throws LoginException {
-        Map<String, String> options = Map.of(
-                "refreshKrb5Config", "true",
-                "useKeyTab", "true",
-                "keyTab", keyTab.toString(),
-                "doNotPrompt", "true",
-                "principal", principal);
-        AppConfigurationEntry entry =
-                new AppConfigurationEntry(MODULE, AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, options);
-        LoginContext context = new LoginContext("client", new Subject(), null, new Configuration() {
-            @Override
-            public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
-                return new AppConfigurationEntry[] {entry};
-            }
-        });
+        Configuration jaas = configuration(Map.of("client", entries(principal, /* storesKey= */ false)));
+        LoginContext context = new LoginContext("client", new Subject(), null, jaas);
         context.login();
         return context.getSubject();
     }
 
-    /** From now on nobody gets a ticket. */
+    /** Stops the KDC. Tickets that it has issued remain valid. */
+    public void stopKdc() throws KrbException {
+        kdc.stop();
+    }
+
     @Override
     public void close() throws KrbException {
-        kdc.stop();
+        stopKdc();
+        System.getProperties().remove(CONFIG, krb5Conf().toString());
+        if (!installed.isEmpty()) {
+            Configuration.setConfiguration(null);
+        }
+    }
+
+    private AppConfigurationEntry[] entries(String principal, boolean storesKey) {
+        Map<String, String> options = Map.of(
+                "refreshKrb5Config", "true",
+                "useKeyTab", "true",
+                "keyTab", keyTab.toString(),
+                "storeKey", Boolean.toString(storesKey),
+                "useTicketCache", "false",
+                "doNotPrompt", "true",
+                "principal", principal);
+        return new AppConfigurationEntry[] {
+            new AppConfigurationEntry(MODULE, AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, options)
+        };
+    }
+
+    private static Configuration configuration(Map<String, AppConfigurationEntry[]> sections) {
+        return new Configuration() {
+            @Override
+            public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
+                return sections.get(name);
+            }
+        };
     }
 }
