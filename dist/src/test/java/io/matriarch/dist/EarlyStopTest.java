@@ -3,6 +3,7 @@ package io.matriarch.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,17 +22,13 @@ class EarlyStopTest {
         "bash container/docker-entrypoint.sh true, find"
     })
     void script_exitsOnSigterm(String command, String program, @TempDir Path tools) throws Exception {
-        assumeTrue(
-                Installation.run(new ProcessBuilder("sh", "-c", AS_PID_ONE + "true"))
-                                .exit()
-                        == 0,
-                "needs PID namespaces");
+        assumeTrue(ProcessCommand.shell(AS_PID_ONE + "true").succeeds(), "needs PID namespaces");
         Path standIn = Files.writeString(tools.resolve(program), "#!/bin/sh\nkill -TERM 1\n");
         assertThat(standIn.toFile().setExecutable(true)).isTrue();
-        ProcessBuilder script = new ProcessBuilder((AS_PID_ONE + command).split(" "));
-        script.environment().put("PATH", tools + ":" + System.getenv("PATH"));
-        script.environment().put("ZOO_CONF_DIR", tools.toString());
-        script.environment().put("ZOO_DATA_DIR", tools.toString());
+        ProcessCommand script = ProcessCommand.of((AS_PID_ONE + command).split(" "))
+                .firstOnPath(tools)
+                .env("ZOO_CONF_DIR", tools.toString())
+                .env("ZOO_DATA_DIR", tools.toString());
 
         assertThat(Installation.run(script).exit()).isEqualTo(143);
     }

@@ -1,5 +1,9 @@
 package io.matriarch.dist;
 
+import static io.matriarch.harness.await.Await.await;
+
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -9,17 +13,15 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** The tarball of this build, unpacked, with one server's configuration, and its scripts. */
 final class Installation {
-    private static final int BOUND_SECONDS = 120;
+    private static final Duration BOUND = Duration.ofMinutes(2);
 
     /** What would reach the scripts from the environment of whoever runs the tests. */
     private static final String OTHERS = "ZOO.*|ZK_.*|JMX.*|.*JVMFLAGS|CLASSPATH|MATRIARCH_.*|JAVA_TOOL_OPTIONS";
@@ -57,12 +59,8 @@ final class Installation {
     }
 
     /** Unpacks it below a directory and gives its zoo.cfg a free port of this machine alone. */
-    static Installation below(Path directory) throws IOException, InterruptedException {
-        Answer answer = run(
-                new ProcessBuilder("tar", "xzf", tarball().toAbsolutePath().toString()).directory(directory.toFile()));
-        if (answer.exit() != 0) {
-            throw new IllegalStateException("tar: " + answer);
-        }
+    static Installation below(Path directory) throws IOException {
+        ProcessCommand.of("tar", "xzf", tarball().toAbsolutePath().toString()).in(directory).run(BOUND).checked();
         try (Stream<Path> top = Files.list(directory);
                 ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Installation it = new Installation(top.findFirst().orElseThrow(), free.getLocalPort());
@@ -89,19 +87,20 @@ final class Installation {
     }
 
     /** Runs a script of {@code bin} to its end. */
-    Answer run(String script, String... arguments) throws IOException, InterruptedException {
+    Answer run(String script, String... arguments) {
         return run(prepared(script, arguments));
     }
 
     /** Waits until the server answers: on a busy machine that takes longer than its script waits. */
     void awaitServing() {
-        Awaitility.await().atMost(BOUND_SECONDS, TimeUnit.SECONDS).until(() -> ask(port, "srvr")
+        await().atMost(BOUND).until(() -> ask(port, "srvr")
                 .contains("Mode:"));
     }
 
     /** Sends a four-letter word. Returns an empty string if the port is closed. */
     static String ask(int port, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) BOUND.toMillis());
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         } catch (ConnectException notYet) {
@@ -110,42 +109,22 @@ final class Installation {
     }
 
     /** A script of {@code bin}, ready to be started. */
-    ProcessBuilder prepared(String script, String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of(file("bin").resolve(script).toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
-        builder.environment().keySet().removeIf(name -> name.matches(OTHERS));
-        builder.environment().putAll(environment);
-        return builder;
+    ProcessCommand prepared(String script, String... arguments) {
+        return prepared(ProcessCommand.of(file("bin").resolve(script).toString()).arguments(arguments));
     }
 
-    /** A JVM for a short run, ready to be started. */
-    static ProcessBuilder java(String classPath, List<String> arguments) {
-        ProcessBuilder builder = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
-        builder.command().addAll(arguments);
-        builder.environment().keySet().removeIf(name -> name.matches(OTHERS));
-        return builder;
+    /** Gives a command the working directory and the environment of the scripts. */
+    ProcessCommand prepared(ProcessCommand command) {
+        return isolated(command).in(home).env(environment);
     }
 
-    static Answer run(ProcessBuilder builder) throws IOException, InterruptedException {
-        // Files, not pipes: a server that the script leaves behind would hold a pipe open.
-        Path out = Files.createTempFile("answer", ".out");
-        Path err = Files.createTempFile("answer", ".err");
-        try {
-            Process process = builder.redirectOutput(out.toFile())
-                    .redirectError(err.toFile())
-                    .start();
-            if (!process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IllegalStateException(builder.command() + " has not ended in " + BOUND_SECONDS + " s: "
-                        + Files.readString(out) + Files.readString(err));
-            }
-            return new Answer(process.exitValue(), Files.readString(out), Files.readString(err));
-        } finally {
-            Files.delete(out);
-            Files.delete(err);
-        }
+    /** Removes the inherited variables that affect the scripts or a JVM. */
+    static ProcessCommand isolated(ProcessCommand command) {
+        return command.withoutEnv(name -> name.matches(OTHERS));
+    }
+
+    static Answer run(ProcessCommand command) {
+        ProcessResult result = command.separateErrors().run(BOUND);
+        return new Answer(result.exitCode(), result.output(), result.errors());
     }
 }

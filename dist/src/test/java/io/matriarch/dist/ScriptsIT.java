@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.dist.Installation.Answer;
-import java.io.BufferedReader;
+import io.matriarch.harness.process.ChildProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -115,7 +114,7 @@ class ScriptsIT {
     }
 
     private String runIn(Path workingDirectory, String command) throws IOException, InterruptedException {
-        return Installation.run(installation.prepared("zkServer.sh", command).directory(workingDirectory.toFile()))
+        return Installation.run(installation.prepared("zkServer.sh", command).in(workingDirectory))
                 .out();
     }
 
@@ -130,18 +129,9 @@ class ScriptsIT {
 
     @Test
     void inTheForeground_itLogsToTheConsoleAndEndsAsTheSignalSays() throws IOException, InterruptedException {
-        Process process = installation
-                .prepared("zkServer.sh", "start-foreground")
-                .redirectErrorStream(true)
-                .start();
-        try (BufferedReader lines = process.inputReader()) {
-            assertThat(lines.lines().anyMatch(line -> line.contains("server 1 has started")))
-                    .isTrue();
-            process.destroy();
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).isEqualTo(EXIT_SIGTERM);
-        } finally {
-            process.destroyForcibly();
+        try (ChildProcess server = installation.prepared("zkServer.sh", "start-foreground").start()) {
+            server.awaitLine("server 1 has started");
+            assertThat(server.terminate().awaitExit()).isEqualTo(EXIT_SIGTERM);
         }
     }
 

@@ -1,14 +1,17 @@
 package io.matriarch.dist;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +30,8 @@ class ServerEntryPointsIT {
 
     private int port;
     private String members;
-    private Process process;
+    private ChildProcess process;
+    private final List<String> jvmOptions = new ArrayList<>();
 
     @BeforeEach
     void choosePorts() throws IOException {
@@ -43,8 +47,8 @@ class ServerEntryPointsIT {
     }
 
     @AfterEach
-    void stop() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+    void stop() {
+        process.close();
     }
 
     @ParameterizedTest
@@ -58,7 +62,7 @@ class ServerEntryPointsIT {
     void embeddedServer_isMatriarch_andStopsCleanly(String entryPoint, String mode) throws Exception {
         start(EmbeddingApplication.class.getName(), entryPoint, config(members));
         assertServes(mode);
-        process.getOutputStream().close();
+        process.input().close();
         assertExits(0);
         assertThat(directory.resolve("output")).content().doesNotContain("no effect");
     }
@@ -71,9 +75,8 @@ class ServerEntryPointsIT {
 
     @Test
     void portAndDirectory_replaceTheFile() throws Exception {
+        jvmOptions.addAll(List.of("-Dzookeeper.clientPortAddress=127.0.0.1", "-Dzookeeper.4lw.commands.whitelist=*"));
         start(
-                "-Dzookeeper.clientPortAddress=127.0.0.1",
-                "-Dzookeeper.4lw.commands.whitelist=*",
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 String.valueOf(port),
                 directory.toString(),
@@ -157,14 +160,12 @@ class ServerEntryPointsIT {
                 .toString();
     }
 
-    private void start(String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of("-Dzookeeper.admin.enableServer=false", "-Djava.io.tmpdir=" + directory));
-        command.addAll(List.of(arguments));
-        process = Installation.java(
-                        directory.resolve("first") + ":target/matriarch.jar:target/test-classes:" + directory, command)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("output").toFile())
+    private void start(String mainClass, String... arguments) {
+        jvmOptions.addAll(List.of("-Xmx256m", "-Dzookeeper.admin.enableServer=false", "-Djava.io.tmpdir=" + directory));
+        String classPath = directory.resolve("first") + ":target/matriarch.jar:target/test-classes:" + directory;
+        process = Installation.isolated(ProcessCommand.java(classPath, mainClass, jvmOptions))
+                .arguments(arguments)
+                .outputTo(directory.resolve("output"))
                 .start();
     }
 
@@ -178,10 +179,7 @@ class ServerEntryPointsIT {
         assertThat(Installation.ask(port, "conf")).contains("tickTime=1234", "maxClientCnxns=17");
     }
 
-    private void assertExits(int code) throws Exception {
-        assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue())
-                .as(Files.readString(directory.resolve("output")))
-                .isEqualTo(code);
+    private void assertExits(int code) {
+        assertThat(process.awaitExit(Duration.ofMinutes(2))).as(process.output()).isEqualTo(code);
     }
 }

@@ -3,6 +3,7 @@ package io.matriarch.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.dist.Installation.Answer;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.lang.reflect.Member;
@@ -10,12 +11,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -126,13 +125,13 @@ class ZkCliIT {
     private static void compare(
             TestEnsemble expectedServer,
             TestEnsemble actualServer,
-            ProcessBuilder shell,
+            ProcessCommand shell,
             List<String> arguments,
             String script)
             throws Exception {
         Answer expected = run(zooKeeperMain(referenceClassPath()), expectedServer, arguments, script);
         Answer actual = run(shell, actualServer, arguments, script);
-        String command = shell.command().toString();
+        String command = shell.toString();
         assertThat(comparable(actual.err())).as("%s", command).isEqualTo(comparable(expected.err()));
         assertThat(comparable(actual.out())).as("%s", command).isEqualTo(comparable(expected.out()));
         assertThat(actual.exit()).as("%s", command).isEqualTo(expected.exit());
@@ -172,47 +171,25 @@ class ZkCliIT {
         }
     }
 
-    private static ProcessBuilder zkCli() {
-        ProcessBuilder builder = installation.prepared("zkCli.sh");
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("LC_ALL", "C");
-        return builder;
+    private static ProcessCommand zkCli() {
+        return installation.prepared("zkCli.sh");
     }
 
-    private static ProcessBuilder zooKeeperMain(String classPath) {
-        return zkCli().command(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Dfile.encoding=UTF-8",
-                        "-Dstdout.encoding=UTF-8",
-                        "-Dstderr.encoding=UTF-8",
-                        "-Dslf4j.internal.verbosity=ERROR",
-                        "-cp",
-                        classPath,
-                        "org.apache.zookeeper.ZooKeeperMain");
+    private static ProcessCommand zooKeeperMain(String classPath) {
+        List<String> options = List.of(
+                "-Dfile.encoding=UTF-8",
+                "-Dstdout.encoding=UTF-8",
+                "-Dstderr.encoding=UTF-8",
+                "-Dslf4j.internal.verbosity=ERROR");
+        return installation.prepared(ProcessCommand.java(classPath, "org.apache.zookeeper.ZooKeeperMain", options));
     }
 
-    private static Answer run(ProcessBuilder shell, TestEnsemble server, List<String> arguments, String script)
+    private static Answer run(ProcessCommand shell, TestEnsemble server, List<String> arguments, String script)
             throws Exception {
-        List<String> command = new ArrayList<>(shell.command());
-        command.addAll(List.of("-server", server.connectString()));
-        command.addAll(arguments);
-        Path out = directory.resolve("out");
-        Path err = directory.resolve("err");
-        Process process = shell.command(command)
-                .redirectInput(
-                        Files.writeString(directory.resolve("in"), script).toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES))
-                    .as("%s exits", command)
-                    .isTrue();
-            return new Answer(process.exitValue(), Files.readString(out), Files.readString(err));
-        } finally {
-            process.destroyForcibly();
-        }
+        return Installation.run(shell.arguments("-server", server.connectString())
+                .arguments(arguments)
+                .withJavaHome()
+                .env("LC_ALL", "C")
+                .inputFrom(Files.writeString(directory.resolve("in"), script)));
     }
 }

@@ -1,10 +1,10 @@
 package io.matriarch.check;
 
 import static io.matriarch.check.FakeRepository.PROJECT;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,11 +109,7 @@ class DeclaredPartsTest {
         for (String file : List.of(Part.LIST, Part.SCRIPT, "tooling/check/parts/needs.sh")) {
             Files.copy(PROJECT.resolve(file), directory.resolve(file));
         }
-        ProcessBuilder builder = new ProcessBuilder("bash", Part.SCRIPT, "classes", suffix, "rest")
-                .directory(directory.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        return new String(builder.start().getInputStream().readAllBytes(), UTF_8);
+        return ProcessCommand.of("bash", Part.SCRIPT, "classes", suffix, "rest").in(directory).withJavaHome().separateErrors().run().output();
     }
 
     private static boolean selects(String selection, String name) {

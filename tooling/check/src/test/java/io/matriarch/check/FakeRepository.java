@@ -3,8 +3,8 @@ package io.matriarch.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -43,10 +43,7 @@ final class FakeRepository {
 
     static void requirePrograms(String... names) {
         for (String name : names) {
-            assumeTrue(
-                    Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                            .anyMatch(directory -> Files.isExecutable(Path.of(directory, name))),
-                    name + " is not in PATH");
+            assumeTrue(ProcessCommand.find(name).isPresent(), name + " is not in PATH");
         }
     }
 
@@ -81,7 +78,7 @@ final class FakeRepository {
     }
 
     /** Commits {@code bin/release-check} and its sources, and returns the command. */
-    ProcessBuilder launcher() throws IOException {
+    ProcessCommand launcher() throws IOException {
         copy(PROJECT.resolve("bin/release-check"), "bin/release-check");
         try (Stream<Path> sources = Files.list(Path.of("src/main/java/io/matriarch/check"))) {
             for (Path source : sources.toList()) {
@@ -89,11 +86,7 @@ final class FakeRepository {
             }
         }
         commit();
-        ProcessBuilder builder =
-                new ProcessBuilder("sh", root.resolve("bin/release-check").toString());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        return builder.redirectErrorStream(true)
-                .redirectOutput(root.resolveSibling("output").toFile());
+        return ProcessCommand.of("sh", root.resolve("bin/release-check").toString()).withJavaHome().outputTo(root.resolveSibling("output"));
     }
 
     /** Makes the parts that fail, hang or lack something pass from now on. */

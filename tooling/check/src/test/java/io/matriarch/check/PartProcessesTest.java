@@ -1,9 +1,11 @@
 package io.matriarch.check;
 
 import static io.matriarch.check.FakeRepository.part;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +34,10 @@ class PartProcessesTest {
     @Test
     void onlyTheLeftoversOfAFinishedPartAreStopped() throws Exception {
         var repository = new FakeRepository(directory, part("a", "leak"));
-        Process bystander = new ProcessBuilder("sleep", "300").start();
-        try {
+        try (ChildProcess bystander = ProcessCommand.of("sleep", "300").start()) {
             assertThat(repository.run().exitCode()).isZero();
             assertThat(repository.shared("pids")).hasSize(1).noneMatch(PartProcessesTest::isRunning);
             assertThat(bystander.isAlive()).isTrue();
-        } finally {
-            bystander.destroyForcibly();
         }
     }
 
@@ -46,7 +45,7 @@ class PartProcessesTest {
     @Test
     void signalStopsTheLauncherAndAllProcesses_andTheRunResumes() throws Exception {
         var repository = new FakeRepository(directory, part("a", "hang SEED"), part("b", "pass"));
-        Process runner = repository.launcher().start();
+        ChildProcess runner = repository.launcher().start();
         try {
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
@@ -57,9 +56,9 @@ class PartProcessesTest {
             assertThat(repository.run().err()).contains("Another run");
             assertThat(repository.run("--report").row("a")).contains("running").doesNotContain("interrupted");
         } finally {
-            runner.destroy();
+            runner.terminate();
         }
-        assertThat(runner.waitFor()).isEqualTo(143);
+        assertThat(runner.awaitExit()).isEqualTo(143);
         assertThat(repository.shared("pids")).noneMatch(PartProcessesTest::isRunning);
         assertThat(directory.resolve("output")).content().contains("interrupted", "2 not run");
         repository.fix();
@@ -82,24 +81,22 @@ class PartProcessesTest {
     @Test
     void interruptedPreparation_isNotReportedAsAFailure() throws Exception {
         var repository = new FakeRepository(directory, part("a", "hang"));
-        ProcessBuilder launcher = repository.launcher();
-        launcher.command().add("--prepare");
-        interruptWhenStarted(launcher);
+        interruptWhenStarted(repository.launcher().arguments("--prepare"));
         assertThat(directory.resolve("output"))
                 .content()
                 .contains("interrupted")
                 .doesNotContain("failed");
     }
 
-    private void interruptWhenStarted(ProcessBuilder launcher) throws Exception {
-        Process runner = launcher.start();
+    private void interruptWhenStarted(ProcessCommand launcher) throws Exception {
+        ChildProcess runner = launcher.start();
         try {
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> Files.exists(directory.resolve("started")) || !runner.isAlive());
         } finally {
-            runner.destroy();
+            runner.terminate();
         }
-        runner.waitFor();
+        runner.awaitExit();
     }
 
     private static boolean isRunning(String pid) {

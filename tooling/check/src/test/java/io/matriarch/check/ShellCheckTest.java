@@ -1,11 +1,12 @@
 package io.matriarch.check;
 
 import static io.matriarch.check.FakeRepository.PROJECT;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,11 +29,6 @@ class ShellCheckTest {
             }
         }
         assertThat(scripts).contains("bin/release-check", Part.SCRIPT);
-        ProcessBuilder builder = new ProcessBuilder("shellcheck", "--external-sources", "--norc", "--format=gcc");
-        builder.command().addAll(scripts);
-        Process process =
-                builder.directory(PROJECT.toFile()).redirectErrorStream(true).start();
-        String findings = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(findings).isZero();
+        ProcessCommand.of("shellcheck", "--external-sources", "--norc", "--format=gcc").arguments(scripts).in(PROJECT).run(Duration.ofMinutes(5)).checked();
     }
 }

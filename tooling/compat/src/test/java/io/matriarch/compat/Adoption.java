@@ -1,7 +1,7 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -10,10 +10,9 @@ import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ServerProcess;
-import java.io.File;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What {@code matriarch adopt} says of running ZooKeeper servers, and the steps that it prints, followed to the letter while a client
@@ -34,7 +32,7 @@ final class Adoption {
     private static final String START = "matriarch server ";
 
     private final EnsembleProcess ensemble;
-    private final Map<ServerProcess, Process> matriarch = new LinkedHashMap<>();
+    private final Map<ServerProcess, ChildProcess> matriarch = new LinkedHashMap<>();
 
     /** Of Apache's servers that are laid out and do not run. */
     Adoption(EnsembleProcess ensemble) {
@@ -57,7 +55,7 @@ final class Adoption {
                 awaitWrites(writer);
             }
             for (ServerProcess server : inOrder) {
-                stopMatriarch(server);
+                matriarch.get(server).terminate().awaitExit(BOUND);
                 server.startAs(Flavor.APACHE);
                 awaitServing(server);
                 awaitWrites(writer);
@@ -69,7 +67,7 @@ final class Adoption {
                     .toList();
             return new Verdict().requireAll(paths, trees).requireEqual(trees).requireSession(writer);
         } finally {
-            matriarch.values().forEach(Process::destroyForcibly);
+            matriarch.values().forEach(ChildProcess::close);
         }
     }
 
@@ -97,43 +95,22 @@ final class Adoption {
                 // So that the process is the server's.
                 matriarch.put(
                         server,
-                        shell(
-                                command.replace(START, "exec " + START),
-                                server.log().toFile()));
+                        shell(command.replace(START, "exec " + START)).appendOutputTo(server.log()).start());
                 awaitServing(server);
                 continue;
             }
-            File output = Files.createTempFile("matriarch-step", ".txt").toFile();
-            Process process = shell(command, output);
-            assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            String said = Files.readString(output.toPath(), StandardCharsets.UTF_8);
-            Files.delete(output.toPath());
-            assertThat(process.exitValue())
-                    .as("%s%n%s%n%s", what, command, said)
-                    .isZero();
+            shell(command).run(BOUND).checked();
             if (command.startsWith("kill ")) {
                 server.awaitOwnEnd(BOUND);
             }
         }
     }
 
-    private static Process shell(String command, File output) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command);
-        Map<String, String> environment = builder.environment();
-        environment.keySet().removeAll(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS"));
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.merge(
-                "PATH", Installation.launcher().getParent().toString(), (path, launcher) -> launcher + ":" + path);
-        return builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
-                .start();
-    }
-
-    private void stopMatriarch(ServerProcess server) throws InterruptedException {
-        Process process = matriarch.get(server);
-        assertThat(process).isNotNull();
-        process.destroy();
-        assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    private static ProcessCommand shell(String command) {
+        return ProcessCommand.shell(command)
+                .withoutEnv(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS")::contains)
+                .withJavaHome()
+                .firstOnPath(Installation.launcher().getParent());
     }
 
     /** Whoever started it. */

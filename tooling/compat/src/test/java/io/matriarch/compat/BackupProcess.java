@@ -1,17 +1,17 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.matriarch.harness.ensemble.ChildProcesses;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -25,34 +25,28 @@ final class BackupProcess implements AutoCloseable {
     private static final Pattern CURRENT = Pattern.compile("\"currentMillis\" : (\\d+)");
 
     private final Path root;
-    private final Path log;
-    private final Process process;
+    private final ChildProcess process;
 
-    BackupProcess(Path root, String... options) throws IOException {
+    BackupProcess(Path root, String... options) {
         this(root, 256, options);
     }
 
-    BackupProcess(Path root, int heapMegabytes, String... options) throws IOException {
+    BackupProcess(Path root, int heapMegabytes, String... options) {
         this.root = root;
-        this.log = root.resolveSibling(root.getFileName() + ".log");
-        List<String> command = new ArrayList<>(
-                List.of(Installation.launcher().toString(), "backup", "--follow", "--to", root.toString()));
-        command.addAll(List.of(options));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().put("JVMFLAGS", "-Xmx" + heapMegabytes + "m");
-        process = builder.start();
-        ChildProcesses.started(process);
+        process = ProcessCommand.of(Installation.launcher().toString(), "backup", "--follow", "--to", root.toString())
+                .arguments(options)
+                .env("JVMFLAGS", "-Xmx" + heapMegabytes + "m")
+                .appendOutputTo(root.resolveSibling(root.getFileName() + ".log"))
+                .start();
     }
 
     Process process() {
-        return process;
+        return process.process();
     }
 
     /** Returns the output of all processes that wrote to this directory. */
-    String text() throws IOException {
-        return Files.readString(log);
+    String text() {
+        return process.output();
     }
 
     /** Waits until the backup holds everything that was committed before this call. */
@@ -78,8 +72,7 @@ final class BackupProcess implements AutoCloseable {
 
     /** Stops the backup, starts a ZooKeeper server on a copy of its files, and returns the number of children of {@code path}. */
     int childrenInZooKeeper(Servers servers, String path) throws Exception {
-        process.destroy();
-        process.waitFor();
+        process.terminate().awaitExit(BOUND);
         EnsembleProcess ensemble =
                 servers.create("restored" + process.pid(), List.of(Flavor.APACHE), UnaryOperator.identity());
         Path data = Files.createDirectories(ensemble.server(1).directory().resolve("data/version-2"));
@@ -101,7 +94,6 @@ final class BackupProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
-        ChildProcesses.ended(process);
+        process.close();
     }
 }

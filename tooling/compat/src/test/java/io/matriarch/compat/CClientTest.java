@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -59,12 +61,10 @@ class CClientTest {
 
     /** What the client says of each answer: its code, names and values, without times and ids. */
     private static List<String> talk(String server) throws IOException, InterruptedException {
-        Process client = new ProcessBuilder(CLIENT.toString(), "-h", server)
-                .redirectErrorStream(true)
-                .start();
+        ChildProcess client = ProcessCommand.of(CLIENT.toString(), "-h", server).start();
         List<String> reported = new ArrayList<>();
-        try (BufferedReader out = client.inputReader();
-                Writer in = client.outputWriter()) {
+        try (BufferedReader out = client.reader();
+                Writer in = client.input()) {
             in.write(String.join("\n", COMMANDS) + "\n");
             in.flush();
             String line = out.readLine();
@@ -79,8 +79,8 @@ class CClientTest {
                     .isNotNull();
             in.write("quit\n");
         } finally {
-            assertThat(client.waitFor(10, TimeUnit.SECONDS)
-                            || client.destroyForcibly().waitFor() != 0)
+            assertThat(client.process().waitFor(10, TimeUnit.SECONDS)
+                            || client.kill().awaitExit() != 0)
                     .isTrue();
         }
         return reported;

@@ -1,10 +1,11 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,8 +39,10 @@ class CandidateElectionTest {
             oldLeader.kill();
             ServerProcess newLeader = ensemble.leader();
             assertThat(newLeader).isNotSameAs(oldLeader);
-            await().atMost(Clients.SERVING_BOUND)
-                    .until(() -> candidates.stream().allMatch(Candidate::isConnected));
+            // A client reports its old connection until it notices the loss.
+        await().pollDelay(Duration.ofMillis(100))
+                .atMost(Clients.SERVING_BOUND)
+                .until(() -> candidates.stream().allMatch(Candidate::isConnected));
             assertEachWatchesItsPredecessor(candidates);
             assertThat(candidates).allMatch(Candidate::hasKeptSession);
 

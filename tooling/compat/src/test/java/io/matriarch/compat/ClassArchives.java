@@ -5,6 +5,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -30,17 +31,14 @@ final class ClassArchives {
     private ClassArchives() {}
 
     /** Makes {@code bin/matriarch} create its archive, unless it has one. The launcher then uses it for every command. */
-    static void prepareMatriarch() throws IOException, InterruptedException {
+    static void prepareMatriarch() throws IOException {
         try (FileChannel lock = lockFile("matriarch")) {
             lock.lock();
-            Path log = DIRECTORY.resolve("matriarch.log");
-            ProcessBuilder builder = new ProcessBuilder(Installation.launcher().toString(), "build");
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            builder.environment().put("MATRIARCH_BUILD", "never");
-            builder.redirectErrorStream(true).redirectOutput(log.toFile());
-            if (builder.start().waitFor() != 0) {
-                throw new IOException("matriarch build failed: " + Files.readString(log));
-            }
+            ProcessCommand.of(Installation.launcher().toString(), "build")
+                    .withJavaHome()
+                    .env("MATRIARCH_BUILD", "never")
+                    .run(Duration.ofMinutes(10))
+                    .checked();
         }
     }
 

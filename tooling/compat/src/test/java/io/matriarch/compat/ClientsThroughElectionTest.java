@@ -1,5 +1,6 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -17,7 +18,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,7 +74,7 @@ class ClientsThroughElectionTest {
 
         void awaitMore(int more) {
             int before = count();
-            Awaitility.await("writes under " + parent)
+            await("writes under " + parent)
                     .atMost(Clients.SERVING_BOUND)
                     .until(() -> count() >= before + more || !failed.isEmpty());
         }

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -66,19 +65,6 @@ class DocumentedWillsTest {
     @TempDir
     private Path directory;
 
-    private Process witness;
-    private Process program;
-
-    @AfterEach
-    void stop() {
-        for (Process process : new Process[] {program, witness}) {
-            if (process != null) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-            }
-        }
-    }
-
     /** The example in this language, with the addresses of this test. */
     private String example(String language) throws IOException {
         String page = Files.readString(Path.of("../../docs/last-will.md"));
@@ -97,27 +83,17 @@ class DocumentedWillsTest {
         return directory.resolve("w.sock");
     }
 
-    private void startWitness() throws Exception {
-        witness = new ProcessBuilder(Installation.launcher().toString(), "witness", "--socket", socket().toString())
-                .redirectErrorStream(true)
-                .start();
-        String line = witness.inputReader().readLine();
-        while (line != null && !line.contains("listening")) {
-            line = witness.inputReader().readLine();
-        }
-        assertThat(line).isNotNull();
-    }
-
     private void assertLeavesAtOnce(String znode, String... command) throws Exception {
-        startWitness();
-        program = new ProcessBuilder(command).redirectErrorStream(true).start();
-        assertThat(program.inputReader().readLine()).isEqualTo("ready");
-        CompletableFuture<Void> gone = new CompletableFuture<>();
         ZooKeeper looker = new ZooKeeper(SERVERS.ensemble().connectString(), 30_000, event -> {});
-        try {
-            assertThat(looker.exists(znode, event -> gone.complete(null))).isNotNull();
-            program.destroyForcibly();
-            assertThat(gone).succeedsWithin(SOON_SECONDS, TimeUnit.SECONDS);
+        try (ChildProcess witness = ProcessCommand.of(Installation.launcher().toString(), "witness", "--socket", socket().toString()).start()) {
+            witness.awaitLine("listening");
+            try (ChildProcess program = ProcessCommand.of(command).start()) {
+                assertThat(program.awaitLine("")).isEqualTo("ready");
+                CompletableFuture<Void> gone = new CompletableFuture<>();
+                assertThat(looker.exists(znode, event -> gone.complete(null))).isNotNull();
+                program.kill();
+                assertThat(gone).succeedsWithin(SOON_SECONDS, TimeUnit.SECONDS);
+            }
         } finally {
             looker.close();
         }
@@ -138,19 +114,10 @@ class DocumentedWillsTest {
         assumeTrue(Files.exists(C_HEADER), "no C client here: apt-get install gcc libzookeeper-mt-dev");
         Path source = Files.writeString(directory.resolve("will.c"), here(C_START + example("c") + C_END));
         Path binary = directory.resolve("will");
-        Process compiler = new ProcessBuilder(List.of(
-                        "gcc",
-                        "-Wall",
-                        "-Werror",
-                        "-DTHREADED",
-                        "-o",
-                        binary.toString(),
-                        source.toString(),
-                        "-lzookeeper_mt"))
-                .redirectErrorStream(true)
-                .start();
-        String complaints = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(compiler.waitFor()).as(complaints).isZero();
+        ProcessCommand.of("gcc", "-Wall", "-Werror", "-DTHREADED")
+                .arguments("-o", binary.toString(), source.toString(), "-lzookeeper_mt")
+                .run()
+                .checked();
         assertLeavesAtOnce("/will-c", binary.toString());
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import static org.awaitility.Awaitility.await;
+import static io.matriarch.harness.await.Await.await;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;

@@ -1,12 +1,12 @@
 package io.matriarch.compat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.LockLayout;
+import io.matriarch.harness.process.ChildProcess;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -127,17 +127,15 @@ class LockLayoutTest {
     @Test
     void kazooLocks() throws Exception {
         assumeThat(Kazoo.isInstalled()).as("python3-kazoo is installed").isTrue();
-        Process kazoo = Kazoo.start("kazoo_locks.py", SERVERS.ensemble().connectString(), "/kazoo");
-        try (BufferedReader replies = kazoo.inputReader(UTF_8);
-                PrintWriter commands = new PrintWriter(kazoo.getOutputStream(), true, UTF_8)) {
+        try (ChildProcess kazoo = Kazoo.script("kazoo_locks.py", SERVERS.ensemble().connectString(), "/kazoo").start();
+                BufferedReader replies = kazoo.reader();
+                PrintWriter commands = new PrintWriter(kazoo.input(), true)) {
             assertExclusive(session.lock("/kazoo", LockLayout.KAZOO)::tryAcquire, kazoo("Lock", commands, replies));
             assertReadWrite(
                     "/kazoo",
                     LockLayout.KAZOO,
                     kazoo("ReadLock", commands, replies),
                     kazoo("WriteLock", commands, replies));
-        } finally {
-            kazoo.destroyForcibly().waitFor();
         }
     }
 

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.matriarch.harness.process.ProcessCommand;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -132,18 +132,17 @@ public final class NetworkHosts implements AutoCloseable {
 
     /** What went wrong; empty if nothing did. */
     private static String run(String command) {
+        // The namespaces must also be deleted after a timeout has interrupted the test.
+        boolean wasInterrupted = Thread.interrupted();
         try {
-            Process process = new ProcessBuilder(command.split(" "))
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            boolean hasEnded = process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS);
-            return hasEnded && process.exitValue() == 0 ? "" : "failed: " + output;
-        } catch (IOException e) {
+            ProcessCommand.of(command.split(" ")).run(Duration.ofSeconds(COMMAND_SECONDS)).checked();
+            return "";
+        } catch (UncheckedIOException | IllegalStateException e) {
             return String.valueOf(e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "interrupted";
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.tools.attach.AttachNotSupportedException;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.management.JMException;
@@ -135,12 +136,8 @@ final class OperatorView {
         try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(address))) {
             MBeanServerConnection beans = connector.getMBeanServerConnection();
             ObjectName all = new ObjectName("org.apache.ZooKeeperService:*");
-            long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             // The beans are registered asynchronously. Only a serving role has the tree's bean.
-            while (!beans.queryNames(all, null).toString().contains("InMemoryDataTree")
-                    && System.nanoTime() < deadlineNanos) {
-                Thread.onSpinWait();
-            }
+            await().until(() -> beans.queryNames(all, null).toString().contains("InMemoryDataTree"));
             for (ObjectName bean : beans.queryNames(all, null)) {
                 String name = bean.getKeyPropertyListString()
                         .replaceAll("name\\d=", "")

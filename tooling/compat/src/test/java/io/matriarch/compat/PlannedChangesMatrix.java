@@ -1,18 +1,16 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,14 +45,14 @@ class PlannedChangesMatrix {
     private static void awaitWrites(List<Writer> writers, int more) {
         for (Writer writer : writers) {
             int before = writer.count();
-            Awaitility.await("writes of " + writer.path())
+            await("writes of " + writer.path())
                     .atMost(Clients.SERVING_BOUND)
                     .until(() -> writer.count() >= before + more);
         }
     }
 
     private static void awaitLeader(ServerProcess server) {
-        Awaitility.await("server " + server.sid() + " leads")
+        await("server " + server.sid() + " leads")
                 .atMost(Clients.SERVING_BOUND)
                 .until(() -> server.status().filter(status -> status.isLeader()).isPresent());
     }
@@ -64,12 +62,6 @@ class PlannedChangesMatrix {
             System.out.println(what + ": slowest write of " + writer.path() + " " + writer.longestMillis() + " ms, "
                     + writer.losses() + " lost connections, " + writer.count() + " writes");
         }
-    }
-
-    private static void signal(ServerProcess server, String name) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(server.pid())).start();
-        assertThat(kill.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(kill.exitValue()).isZero();
     }
 
     @Test
@@ -119,14 +111,14 @@ class PlannedChangesMatrix {
         List<ServerProcess> others =
                 ensemble.servers().stream().filter(server -> server != leader).toList();
         List<Writer> writers = writers(ensemble, others);
-        signal(leader, "STOP");
+        leader.pause();
         awaitWrites(writers, 50);
         tell("pause", writers);
-        signal(leader, "CONT");
+        leader.resume();
         assertThat(writers)
                 .allSatisfy(writer -> assertThat(writer.longestMillis()).isLessThan(SILENCE_MILLIS));
         // It says that it leads until it has found out that nobody follows; it answers no client meanwhile.
-        Awaitility.await("server " + leader.sid() + " follows")
+        await("server " + leader.sid() + " follows")
                 .atMost(Clients.SERVING_BOUND)
                 .until(() ->
                         leader.status().filter(status -> status.isFollower()).isPresent());
@@ -164,7 +156,7 @@ class PlannedChangesMatrix {
         awaitLeader(target);
         awaitWrites(writers, 50);
         tell("mixed", writers);
-        Awaitility.await("Apache's server follows")
+        await("Apache's server follows")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> apache.status().isPresent());
         assertThat(Files.readString(apache.log())).doesNotContain("nknown packet");

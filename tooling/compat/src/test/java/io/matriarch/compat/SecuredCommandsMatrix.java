@@ -9,8 +9,9 @@ import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.TlsSetup;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.tls.KeyStores;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -117,23 +118,15 @@ class SecuredCommandsMatrix {
     /** For a process that dies, {@code matriarch witness} closes a session over TLS, too. */
     private static void witnessClosesSessions(String secure, Path settings) throws Exception {
         Path socket = Files.createTempDirectory("witness").resolve("s");
-        Process witness = new ProcessBuilder(
-                        Installation.launcher().toString(),
-                        "witness",
-                        "--socket",
-                        socket.toString(),
-                        "--client-configuration",
-                        settings.toString())
-                .redirectErrorStream(true)
+        ChildProcess witness = ProcessCommand.of(Installation.launcher().toString(), "witness")
+                .arguments("--socket", socket.toString(), "--client-configuration", settings.toString())
                 .start();
         ZKClientConfig config = new ZKClientConfig(settings);
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
         ZooKeeper owner = new ZooKeeper(secure, 30_000, event -> {}, config);
-        try (BufferedReader output = witness.inputReader()) {
+        try (witness) {
             owner.create("/mine", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            while (!output.readLine().contains("listening at")) {
-                // The first start of a new installation says more.
-            }
+            witness.awaitLine("listening at");
             int colon = secure.indexOf(':');
             InetSocketAddress address = InetSocketAddress.createUnresolved(
                     secure.substring(0, colon), Integer.parseInt(secure.substring(colon + 1)));
@@ -146,10 +139,9 @@ class SecuredCommandsMatrix {
                 assertThat(new String(answer.array(), 0, answer.position(), StandardCharsets.US_ASCII))
                         .isEqualTo("will\n");
             }
-            assertThat(output.readLine()).endsWith(": closed");
+            assertThat(witness.awaitLine("")).endsWith(": closed");
             assertThatThrownBy(() -> owner.exists("/mine", false)).isInstanceOf(KeeperException.class);
         } finally {
-            witness.destroyForcibly();
             owner.close();
         }
     }

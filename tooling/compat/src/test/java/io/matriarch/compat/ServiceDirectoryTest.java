@@ -1,11 +1,12 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.KeptZnode;
 import io.matriarch.candidate.ServiceDirectory;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -66,7 +67,7 @@ class ServiceDirectoryTest {
                 assertThat(found.getPayload()).isEqualTo("blue");
                 registered.close();
                 awaitList(seen, List.of(their));
-                await().until(() -> discovery.queryForInstances("billing").size() == 1);
+                await().atMost(Duration.ofSeconds(10)).until(() -> discovery.queryForInstances("billing").size() == 1);
             }
             awaitList(seen, List.of());
         }
@@ -106,11 +107,11 @@ class ServiceDirectoryTest {
             try (ServiceProvider<String> provider =
                     discovery.serviceProviderBuilder().serviceName("billing").build()) {
                 provider.start();
-                await().until(() -> provider.getInstance() != null);
+                await().atMost(Duration.ofSeconds(10)).until(() -> provider.getInstance() != null);
                 assertThat(provider.getInstance().getSslPort()).isEqualTo(8443);
                 assertThat(provider.getInstance().getPort()).isNull();
                 directory.update(registration, instance.withEnabled(false));
-                await().until(() -> provider.getInstance() == null);
+                await().atMost(Duration.ofSeconds(10)).until(() -> provider.getInstance() == null);
                 assertThat(discovery.queryForInstance("billing", instance.id()).isEnabled())
                         .isFalse();
             }

@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import static org.awaitility.Awaitility.await;
+import static io.matriarch.harness.await.Await.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

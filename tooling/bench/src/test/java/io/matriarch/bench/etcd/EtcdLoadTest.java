@@ -3,9 +3,9 @@ package io.matriarch.bench.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -43,11 +43,9 @@ class EtcdLoadTest {
         }
     }
 
-    private static long version(InetSocketAddress server, String key) throws IOException {
-        ProcessBuilder etcdctl = new ProcessBuilder(
-                "etcdctl", "--endpoints", "http://127.0.0.1:" + server.getPort(), "get", key, "-w", "fields");
-        etcdctl.environment().put("ETCDCTL_API", "3");
-        String output = new String(etcdctl.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private static long version(InetSocketAddress server, String key) {
+        String output = ProcessCommand.of(
+                "etcdctl", "--endpoints", "http://127.0.0.1:" + server.getPort(), "get", key, "-w", "fields").env("ETCDCTL_API", "3").run().output();
         return output.lines()
                 .filter(line -> line.startsWith("\"Version\""))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,9 +28,10 @@ class EmulatedHostsTest {
         } catch (IOException unsupported) {
             unshare = abort("this machine cannot emulate a network: " + unsupported.getMessage());
         }
-        List<String> flags = List.of("-D" + PrivateNetwork.ENTERED + "=true", "-XX:TieredStopAtLevel=1");
-        List<String> java = ChildProcesses.javaCommand(flags, Inside.class, List.of(directory.toString()));
-        assertThat(Programs.run(Programs.concat(unshare, java), "")).contains("RTT");
+        ProcessCommand inside = ProcessCommand.java(Inside.class, "-D" + PrivateNetwork.ENTERED + "=true")
+                .arguments(directory.toString())
+                .wrappedIn(unshare);
+        assertThat(inside.run().checked().output()).contains("RTT");
     }
 
     @Test

@@ -1,41 +1,39 @@
 package io.matriarch.compat.candidates;
 
 import io.matriarch.compat.Kazoo;
+import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.proxy.TcpProxy;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /** kazoo's Election, in a Python process: {@code kazoo_contender.py}. */
 final class KazooContender implements Contender {
     private final String name;
     private final TcpProxy cable;
     private final Witness witness;
-    private final Process process;
+    private final ChildProcess process;
     private final PrintWriter commands;
 
     KazooContender(String name, TcpProxy cable, String path, Witness witness) throws IOException {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
-        process = Kazoo.start(
+        process = Kazoo.script(
                 "kazoo_contender.py",
                 cable.connectString(),
                 path,
                 name,
-                Integer.toString(MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS));
-        commands = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
+                Integer.toString(MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS)).start();
+        commands = new PrintWriter(process.input(), true);
         Thread reader = new Thread(this::read, name);
         reader.setDaemon(true);
         reader.start();
     }
 
     private void read() {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+        try (BufferedReader lines = process.reader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 // It goes on only once this is answered, so that what is seen here is in order with what others do.
                 if (line.equals("begins")) {
@@ -67,9 +65,8 @@ final class KazooContender implements Contender {
     }
 
     @Override
-    public void leave() throws InterruptedException {
-        process.toHandle().destroyForcibly();
-        process.waitFor();
+    public void leave() {
+        process.close();
         witness.ceases(name);
         cable.close();
     }

@@ -3,6 +3,8 @@ package io.matriarch.compat.clickhouse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +21,7 @@ final class EmbeddedClickHouse implements AutoCloseable {
 
     private static final String PREFIX = "REPLY ";
 
-    private final Process process;
+    private final ChildProcess process;
     private final Writer queries;
     private final BufferedReader replies;
     private final Path log;
@@ -44,18 +46,10 @@ final class EmbeddedClickHouse implements AutoCloseable {
             Files.copy(script, directory.resolve("session.js"));
         }
         log = directory.resolve("clickhouse.log");
-        ProcessBuilder builder = new ProcessBuilder("node", "session.js")
-                .directory(directory.toFile())
-                .redirectError(log.toFile());
-        builder.environment()
-                .put(
-                        "NODE_PATH",
-                        Path.of(System.getProperty(PROPERTY), "node_modules")
-                                .toAbsolutePath()
-                                .toString());
-        process = builder.start();
-        queries = process.outputWriter(UTF_8);
-        replies = process.inputReader(UTF_8);
+        Path modules = Path.of(System.getProperty(PROPERTY), "node_modules").toAbsolutePath();
+        process = ProcessCommand.of("node", "session.js").in(directory).env("NODE_PATH", modules.toString()).errorsTo(log).start();
+        queries = process.input();
+        replies = process.reader();
     }
 
     Outcome attempt(String query) throws IOException {
@@ -83,6 +77,6 @@ final class EmbeddedClickHouse implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -1,8 +1,8 @@
 package io.matriarch.compat.fault;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
@@ -14,6 +14,8 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.sim.history.HistoryReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +68,7 @@ class ClockFaults {
     private final List<MachineFaults> machines = new ArrayList<>();
     private final List<RecordingWatcher> watchers = new ArrayList<>();
     private final List<ZooKeeper> clients = new ArrayList<>();
-    private final List<Process> candidates = new ArrayList<>();
+    private final List<ChildProcess> candidates = new ArrayList<>();
 
     @Test
     void nobodyElectsAndNoSessionEndsBeforeOrAfterItsTime() throws Exception {
@@ -94,7 +96,7 @@ class ClockFaults {
                 System.out.println("clocks jumped: " + report);
             }
         } finally {
-            candidates.forEach(Process::destroy);
+            candidates.forEach(ChildProcess::terminate);
             clients.forEach(Clients::close);
             ensemble.close();
         }
@@ -108,7 +110,7 @@ class ClockFaults {
     }
 
     private void assertLivedThrough(Path leaders) throws IOException {
-        assertThat(candidates).allMatch(Process::isAlive);
+        assertThat(candidates).allMatch(ChildProcess::isAlive);
         List<String> beginnings = Files.readAllLines(leaders);
         String first = beginnings.get(0);
         assertThat(beginnings)
@@ -152,13 +154,7 @@ class ClockFaults {
                     "sh",
                     "-c"));
             command.add("echo led with $MATRIARCH_FENCING_TOKEN >> '" + leaders + "' && exec sleep 100000");
-            Process candidate = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(
-                            leaders.resolveSibling("candidate" + i + ".log").toFile())
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(candidate::destroy));
-            candidates.add(candidate);
+            candidates.add(ProcessCommand.of(command).outputTo(leaders.resolveSibling("candidate" + i + ".log")).start());
         }
         await("a candidate leads").atMost(Clients.SERVING_BOUND).until(() -> Files.exists(leaders));
     }

@@ -1,6 +1,6 @@
 package io.matriarch.compat.fault;
 
-import static org.awaitility.Awaitility.await;
+import static io.matriarch.harness.await.Await.await;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.TreeDump;

@@ -1,9 +1,9 @@
 package io.matriarch.compat.fault;
 
+import static io.matriarch.harness.await.Await.await;
 import static io.matriarch.harness.ensemble.Flavor.APACHE;
 import static io.matriarch.harness.ensemble.Flavor.MATRIARCH;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;

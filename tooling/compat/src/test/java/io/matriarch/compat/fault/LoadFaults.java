@@ -1,5 +1,6 @@
 package io.matriarch.compat.fault;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.compat.Servers;
@@ -17,7 +18,6 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,7 +37,6 @@ class LoadFaults {
     private static final int PAYLOAD_BYTES = 32;
     private static final int WINDOW = 8;
     private static final double MOST_IDLE = 0.05;
-    private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
@@ -69,10 +68,10 @@ class LoadFaults {
         List<CompletableFuture<LoadResult>> loads = List.of(
                 CompletableFuture.supplyAsync(() -> load(ensemble, Load.Kind.WRITE), threads),
                 CompletableFuture.supplyAsync(() -> load(ensemble, Load.Kind.MIX), threads));
-        while (loads.stream().noneMatch(CompletableFuture::isDone)) {
-            LockSupport.parkNanos(LOOK_NANOS);
-            assertThat(StandingLine.ofAll(ensemble)).as("who leads, since when").isEqualTo(before);
-        }
+        await().pollInterval(Duration.ofSeconds(1))
+                .atMost(DURATION.plusMinutes(10))
+                .failFast(() -> assertThat(StandingLine.ofAll(ensemble)).as("who leads, since when").isEqualTo(before))
+                .until(() -> loads.stream().anyMatch(CompletableFuture::isDone));
         // An election breaks connections, and so the load: it is the better reason.
         assertThat(StandingLine.ofAll(ensemble)).as("who leads, since when").isEqualTo(before);
         double idle = hogs.idleShare();

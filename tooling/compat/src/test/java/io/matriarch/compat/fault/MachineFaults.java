@@ -2,17 +2,17 @@ package io.matriarch.compat.fault;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What is wrong with the machine of a process that is started behind {@link #words}: its wall clock, its forces. It can be changed while
@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class MachineFaults {
     private static final Path SOURCE = Path.of("src", "test", "native", "machine_faults.c");
-    private static final int BOUND_SECONDS = 60;
     private static final int SIZE_BYTES = 32;
     private static final int CLOCK_AHEAD_NANOS = 0;
     private static final int FORCE_DELAY_MILLIS = 8;
@@ -42,20 +41,14 @@ final class MachineFaults {
     }
 
     /** A sound machine, whose files are in this directory; it is made if missing. */
-    static MachineFaults in(Path directory) throws IOException, InterruptedException {
+    static MachineFaults in(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path library = directory.resolve("machine_faults.so").toAbsolutePath();
-        String complaint = run(List.of(
-                "cc",
-                "-shared",
-                "-fPIC",
-                "-O1",
-                "-o",
-                library.toString(),
-                SOURCE.toAbsolutePath().toString(),
-                "-ldl",
-                "-pthread"));
-        assumeTrue(complaint.isEmpty(), "no machine can be made faulty here: " + complaint);
+        assumeTrue(ProcessCommand.find("cc").isPresent(), "needs a C compiler");
+        ProcessResult compiled = ProcessCommand.of("cc", "-shared", "-fPIC", "-O1", "-o", library.toString())
+                .arguments(SOURCE.toAbsolutePath().toString(), "-ldl", "-pthread")
+                .run();
+        assumeTrue(compiled.exitCode() == 0, compiled::toString);
         Path file = directory.resolve("machine_faults").toAbsolutePath();
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -94,18 +87,5 @@ final class MachineFaults {
     /** How many forces were asked for so far: none if the library is not there. */
     long forces() {
         return numbers.getLong(FORCES);
-    }
-
-    /** What went wrong; empty if nothing did. */
-    private static String run(List<String> command) throws InterruptedException {
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            boolean isDone = process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
-            return isDone ? "" : command.get(0) + " did not end well: " + output;
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage());
-        }
     }
 }

@@ -1,9 +1,11 @@
 package io.matriarch.compat.fault;
 
-import static org.awaitility.Awaitility.await;
+import static io.matriarch.harness.await.Await.await;
 
 import io.matriarch.compat.NetworkHosts;
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -13,17 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Servers of ours, each on a host of its own ({@link NetworkHosts}). All of it is gone after {@link #close}. */
 final class NamespacedServers implements AutoCloseable {
     private static final int CLIENT_PORT = 2181;
     private static final int ANSWER_MILLIS = 2_000;
-    private static final int END_SECONDS = 30;
 
     private final Path directory;
     private final NetworkHosts hosts;
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
 
     private NamespacedServers(Path directory, int count) {
         this.directory = directory.toAbsolutePath();
@@ -60,17 +60,13 @@ final class NamespacedServers implements AutoCloseable {
                 "maxClientCnxns=0"));
         sids().forEach(other -> lines.add("server." + other + "=" + hosts.address(other) + ":2888:3888"));
         Path config = Files.write(own.resolve("zoo.cfg"), lines);
-        List<String> command = new ArrayList<>(hosts.behind(sid));
-        command.addAll(List.of(Installation.launcher().toString(), "server", config.toString()));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("JVMFLAGS", "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1");
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().remove("JAVA_TOOL_OPTIONS");
-        builder.redirectErrorStream(true)
-                .redirectOutput(own.resolve("server.log").toFile());
-        Process process = builder.start();
-        processes.add(process);
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        processes.add(ProcessCommand.of(Installation.launcher().toString(), "server", config.toString())
+                .wrappedIn(hosts.behind(sid))
+                .env("JVMFLAGS", "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1")
+                .withJavaHome()
+                .withoutEnv("JAVA_TOOL_OPTIONS"::equals)
+                .outputTo(own.resolve("server.log"))
+                .start());
     }
 
     /** The ids of all. */
@@ -123,9 +119,7 @@ final class NamespacedServers implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroyForcibly);
-        processes.forEach(process ->
-                process.onExit().orTimeout(END_SECONDS, TimeUnit.SECONDS).join());
+        processes.forEach(ChildProcess::close);
         hosts.close();
     }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,24 +79,18 @@ final class OperatorShell {
 
     /** Runs {@code script} on the machine of server {@code sid}, requires every command to succeed, and returns the output. */
     String run(int sid, String script) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(wrappers.getOrDefault(sid, List.of()));
-        command.addAll(List.of("sh", "-eu", "-c", PRELUDE + script));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(ensemble.server(sid).directory().toFile())
-                .redirectErrorStream(true);
-        builder.environment().putAll(variables(sid));
-        builder.environment().putAll(defined);
-        builder.environment()
-                .merge(
-                        "PATH",
-                        Installation.launcher().getParent().toString(),
-                        (old, bin) -> bin + File.pathSeparator + old);
-        Process process = builder.start();
+        ChildProcess process = ProcessCommand.of("sh", "-eu", "-c", PRELUDE + script)
+                .wrappedIn(wrappers.getOrDefault(sid, List.of()))
+                .in(ensemble.server(sid).directory())
+                .env(variables(sid))
+                .env(defined)
+                .firstOnPath(Installation.launcher().getParent())
+                .start();
         CompletableFuture<Void> watchdog = CompletableFuture.runAsync(
-                () -> kill(process), CompletableFuture.delayedExecutor(BOUND_SECONDS, TimeUnit.SECONDS));
+                process::close, CompletableFuture.delayedExecutor(BOUND_SECONDS, TimeUnit.SECONDS));
         StringBuilder output = new StringBuilder();
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
-                Writer replies = process.outputWriter(StandardCharsets.UTF_8)) {
+        try (BufferedReader lines = process.reader();
+                Writer replies = process.input()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(REQUEST)) {
                     systemctl(ensemble.server(sid), line.substring(REQUEST.length()));
@@ -105,19 +99,14 @@ final class OperatorShell {
                     output.append(line).append('\n');
                 }
             }
-            assertThat(process.waitFor())
+            assertThat(process.awaitExit())
                     .as("on server %d:%n%s%n%s", sid, script, output)
                     .isZero();
             return output.toString();
         } finally {
             watchdog.cancel(false);
-            kill(process);
+            process.close();
         }
-    }
-
-    private static void kill(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
     }
 
     private void systemctl(ServerProcess server, String arguments) throws IOException {

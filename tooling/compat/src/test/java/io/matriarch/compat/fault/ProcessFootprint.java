@@ -1,11 +1,10 @@
 package io.matriarch.compat.fault;
 
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * @param descriptors open files and sockets
  */
 record ProcessFootprint(long liveBytes, long residentBytes, int threads, int descriptors) {
-    private static final int BOUND_SECONDS = 60;
 
     /** Has the JVM collect garbage, then looks. */
     static ProcessFootprint of(long pid) throws IOException, InterruptedException {
@@ -36,11 +34,7 @@ record ProcessFootprint(long liveBytes, long residentBytes, int threads, int des
     /** The sum at the end of the histogram: {@code Total 73563 5117016}. */
     private static long liveBytes(long pid) throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram")
-                .redirectErrorStream(true)
-                .start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS);
+        String answer = ProcessCommand.of(jcmd.toString(), Long.toString(pid), "GC.class_histogram").run().output();
         return answer.lines()
                 .filter(line -> line.startsWith("Total"))
                 .map(line -> line.strip().split("\\s+"))

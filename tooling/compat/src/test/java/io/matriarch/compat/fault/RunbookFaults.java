@@ -1,9 +1,9 @@
 package io.matriarch.compat.fault;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;

@@ -2,14 +2,13 @@ package io.matriarch.compat.fault;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.BufferedReader;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A file system of few megabytes on a directory, seen only by processes that are started behind {@link #words}. It lives as long as a
@@ -20,9 +19,9 @@ final class SmallDisk implements AutoCloseable {
     private static final String FILLER = "filler";
 
     private final Path directory;
-    private final Process holder;
+    private final ChildProcess holder;
 
-    private SmallDisk(Path directory, Process holder) {
+    private SmallDisk(Path directory, ChildProcess holder) {
         this.directory = directory;
         this.holder = holder;
     }
@@ -35,18 +34,9 @@ final class SmallDisk implements AutoCloseable {
         String text = Files.readString(directory.resolve(file)).strip();
         String script = "mount -t tmpfs -o size=" + megabytes + "m none '" + directory + "' && echo " + text + " > '"
                 + directory.resolve(file) + "' && echo ready && exec cat";
-        Process holder;
-        String answer;
-        try {
-            holder = new ProcessBuilder("unshare", "-rm", "sh", "-c", script)
-                    .redirectErrorStream(true)
-                    .start();
-            BufferedReader lines = holder.inputReader(StandardCharsets.UTF_8);
-            answer = lines.readLine();
-        } catch (IOException e) {
-            holder = null;
-            answer = e.getMessage();
-        }
+        assumeTrue(ProcessCommand.find("unshare").isPresent(), "needs unshare");
+        ChildProcess holder = ProcessCommand.of("unshare", "-rm", "sh", "-c", script).start();
+        String answer = holder.reader().readLine();
         assumeTrue("ready".equals(answer), "no file system can be mounted in a namespace of ours: " + answer);
         return new SmallDisk(directory, holder);
     }
@@ -57,27 +47,21 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Leaves no byte. */
-    void fill() throws IOException, InterruptedException {
+    void fill() {
         run("cat /dev/zero > '" + directory.resolve(FILLER) + "' 2> /dev/null; true");
     }
 
     /** Gives the space back. */
-    void free() throws IOException, InterruptedException {
+    void free() {
         run("rm '" + directory.resolve(FILLER) + "'");
     }
 
-    private void run(String script) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(words());
-        command.addAll(List.of("sh", "-c", script));
-        Process process = new ProcessBuilder(command).inheritIO().start();
-        if (!process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            process.destroyForcibly();
-            throw new IOException(script + " did not end well");
-        }
+    private void run(String script) {
+        ProcessCommand.shell(script).wrappedIn(words()).run(Duration.ofSeconds(BOUND_SECONDS)).checked();
     }
 
     @Override
     public void close() {
-        holder.destroyForcibly();
+        holder.close();
     }
 }

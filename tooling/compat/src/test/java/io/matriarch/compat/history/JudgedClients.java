@@ -1,7 +1,7 @@
 package io.matriarch.compat.history;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.compat.Clients;
 import io.matriarch.sim.history.ClientHistory;
@@ -109,7 +109,6 @@ public final class JudgedClients implements AutoCloseable {
     public void awaitReplies(int count) {
         long goal = history.acknowledged() + count;
         await("clients go on")
-                .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .atMost(Clients.SERVING_BOUND)
                 .until(() -> history.acknowledged() >= goal || !failures.isEmpty());

@@ -9,6 +9,7 @@ import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.process.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,14 +37,11 @@ class KazooLoginTest {
     }
 
     private static String login(String hosts, String user, String password) throws IOException, InterruptedException {
-        Process client = Kazoo.start("kazoo_login.py", hosts, user, password);
-        try {
-            boolean isOver = client.waitFor(BOUND_SECONDS, TimeUnit.SECONDS);
+        try (ChildProcess client = Kazoo.script("kazoo_login.py", hosts, user, password).start()) {
+            boolean isOver = client.process().waitFor(BOUND_SECONDS, TimeUnit.SECONDS);
             return isOver
-                    ? new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip()
+                    ? new String(client.process().getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip()
                     : "waits for ever";
-        } finally {
-            client.destroyForcibly();
         }
     }
 
