@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
@@ -137,14 +138,9 @@ class AdminPortTest {
         // From what it said before: it may only be busy.
         assertThat(get(client, url + "/livez").statusCode()).isEqualTo(200);
         assertThat(get(client, url + "/commands/ruok").body()).contains("\"error\" : null");
-        String answer = "";
-        while (!answer.contains("has not responded for")) {
-            answer = get(client, url + "/readyz").body();
-        }
+        await().until(() -> get(client, url + "/readyz").body(), body -> body.contains("has not responded for"));
         started.resume();
-        while (!answer.startsWith("ready: ")) {
-            answer = get(client, url + "/readyz").body();
-        }
+        await().until(() -> get(client, url + "/readyz").body(), body -> body.startsWith("ready: "));
     }
 
     @Test
@@ -158,11 +154,7 @@ class AdminPortTest {
                 "server.2=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next());
         String url = "http://127.0.0.1:" + looking.adminPort() + "/readyz";
         HttpClient client = HttpClient.newHttpClient();
-        long deadlineNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        String answer = "";
-        while (!answer.contains("no leader for") && System.nanoTime() - deadlineNanos < 0) {
-            answer = get(client, url).body();
-        }
+        String answer = await().atMost(Duration.ofSeconds(20)).until(() -> get(client, url).body(), body -> body.contains("no leader for"));
         assertThat(answer).contains("is not serving: no leader for");
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.config.MemberConfig;
@@ -286,14 +287,9 @@ class AdminRestoreTest {
         assertNoUploadIsLeft();
     }
 
-    /** The test's timeout bounds the loop. */
     private static void awaitErrors(MatriarchServer server, int count) throws Exception {
         HttpClient http = HttpClient.newHttpClient();
-        String metrics = "";
-        while (!metrics.contains("\"restore_error_count\" : " + count + ",")) {
-            metrics = http.send(request(server, "mntr").build(), BodyHandlers.ofString())
-                    .body();
-        }
+        await().until(() -> http.send(request(server, "mntr").build(), BodyHandlers.ofString()).body().contains("\"restore_error_count\" : " + count + ","));
     }
 
     @Test
@@ -377,10 +373,7 @@ class AdminRestoreTest {
             assertThat(second.statusCode()).isEqualTo(409);
             assertThat(second.body()).contains("another restore is in progress");
         }
-        HttpResponse<String> third = restore(server, backup);
-        for (int tries = 0; third.statusCode() == 409 && tries < 1000; tries++) { // until the server has noticed
-            third = restore(server, backup);
-        }
+        HttpResponse<String> third = await().until(() -> restore(server, backup), response -> response.statusCode() != 409);
         assertThat(third.statusCode()).as(third.body()).isEqualTo(200);
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.config.ServerConfig;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.MBeanAttributeInfo;
@@ -166,11 +166,7 @@ class BeansAgainstApacheTest {
 
     private MBeanInfo infoOf(String name) throws Exception {
         ObjectName object = new ObjectName(name);
-        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!registry.isRegistered(object) && System.nanoTime() < deadlineNanos) {
-            Thread.onSpinWait();
-        }
-        assertThat(registry.queryNames(new ObjectName(DOMAIN + "*"), null)).contains(object);
+        await(name).atMost(Duration.ofSeconds(10)).until(() -> registry.queryNames(new ObjectName(DOMAIN + "*"), null), found -> found.contains(object));
         MBeanInfo info = registry.getMBeanInfo(object);
         String[] names =
                 Stream.of(info.getAttributes()).map(MBeanAttributeInfo::getName).toArray(String[]::new);

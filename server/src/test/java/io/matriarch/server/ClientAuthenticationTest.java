@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -55,16 +54,9 @@ class ClientAuthenticationTest {
     void runningServerReloadsTheFile_andReportsAnInvalidOne() throws Exception {
         start(REQUIRED);
         writeUsers("user_ann=old alternate_ann=new");
-        while (((QuorumSasl.Passwords)
-                        server.config().clientAccess().sasl().reloadable().current())
-                .alternatesByUser()
-                .isEmpty()) {
-            pollAgain();
-        }
+        await().until(() -> !((QuorumSasl.Passwords) server.config().clientAccess().sasl().reloadable().current()).alternatesByUser().isEmpty());
         Files.writeString(dir.resolve("jaas.conf"), "Server {");
-        while (!query("peer").contains("jaas.conf")) {
-            pollAgain();
-        }
+        await().until(() -> query("peer").contains("jaas.conf"));
         assertThat(login("new")).isEqualTo(KeeperState.SaslAuthenticated);
         assertThat(login("old")).isEqualTo(KeeperState.SaslAuthenticated);
     }
@@ -103,9 +95,7 @@ class ClientAuthenticationTest {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         ObjectName name =
                 new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + server.clientPort());
-        while (!beans.isRegistered(name)) {
-            pollAgain();
-        }
+        await().until(() -> beans.isRegistered(name));
         assertThat((Long) beans.getAttribute(name, "AuthFailedCount")).isPositive();
         assertThat((Long) beans.getAttribute(name, "NonMTLSLocalConnCount")).isPositive();
         assertThat(beans.getAttribute(name, "NonMTLSRemoteConnCount")).isEqualTo(0L);
@@ -124,13 +114,6 @@ class ClientAuthenticationTest {
                 .mapToLong(line -> (long) Double.parseDouble(line.substring(prefix.length())))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void pollAgain() throws InterruptedException {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
     }
 
     private void writeUsers(String options) throws IOException {

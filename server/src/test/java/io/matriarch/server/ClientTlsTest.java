@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -237,12 +238,7 @@ class ClientTlsTest {
         assertThat(warning()).startsWith("1 client TLS handshakes are in progress");
         slow.close();
         // Sooner than a handshake may take: that of whoever hangs up is over at once.
-        long endNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos();
-        boolean isServed = false;
-        while (!isServed && System.nanoTime() - endNanos < 0) {
-            isServed = isServed(port);
-        }
-        assertThat(isServed).isTrue();
+        await().atMost(Duration.ofSeconds(5)).until(() -> isServed(port));
     }
 
     private boolean isServed(int port) throws Exception {

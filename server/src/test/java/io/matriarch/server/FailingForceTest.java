@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,12 +91,8 @@ class FailingForceTest {
                 }
             }
             disk(old).letGo();
-            while (server(old).status().role() != PeerState.FOLLOWING) {
-                Thread.onSpinWait();
-            }
-            while (server(old).treeDigest() != server(next).treeDigest()) {
-                Thread.onSpinWait();
-            }
+            await().until(() -> server(old).status().role() == PeerState.FOLLOWING);
+            await().until(() -> server(old).treeDigest() == server(next).treeDigest());
         }
     }
 

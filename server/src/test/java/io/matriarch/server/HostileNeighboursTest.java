@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Background;
@@ -144,13 +145,7 @@ class HostileNeighboursTest {
 
     /** A server that has just begun may not listen yet. */
     private static Socket dialled(int port) {
-        while (true) {
-            try {
-                return new Socket(InetAddress.getLoopbackAddress(), port);
-            } catch (IOException notListening) {
-                Thread.onSpinWait();
-            }
-        }
+        return await().ignoreExceptionsInstanceOf(IOException.class).until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected);
     }
 
     private void start(int index) {

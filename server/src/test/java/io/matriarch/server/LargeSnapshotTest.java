@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.ReplicationConfig;
@@ -235,10 +236,7 @@ class LargeSnapshotTest {
     }
 
     private void awaitWrites(int count) {
-        while (written.get() < count) {
-            assertThat(Thread.currentThread().isInterrupted()).as("out of time").isFalse();
-            LockSupport.parkNanos(1_000_000);
-        }
+        await().atMost(Duration.ofSeconds(180)).until(() -> written.get() >= count);
     }
 
     // --- the end -----------------------------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -145,10 +146,7 @@ class MatriarchServerTest {
         try (MatriarchServer server = MatriarchServer.start(
                 config().storage(StorageConfig.DEFAULT.withPurge(3, 1)).build())) {
             assertThat(server.awaitServing(TIMEOUT)).isTrue();
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (Files.exists(version2.resolve("snapshot.1")) && System.nanoTime() < deadline) {
-                Thread.onSpinWait();
-            }
+            await().atMost(TIMEOUT).until(() -> !Files.exists(version2.resolve("snapshot.1")));
         }
         try (Stream<Path> left = Files.list(version2)) {
             assertThat(left.map(path -> path.getFileName().toString()).filter(name -> name.startsWith("snapshot.")))

@@ -1,21 +1,25 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
-import java.io.BufferedReader;
-import java.io.IOException;
+import java.io.EOFException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,21 +42,8 @@ class OutOfDescriptorsTest {
                 dir.resolve("zoo.cfg"),
                 "tickTime=2000\ndataDir=" + dir + "/data\nclientPort=" + port + "\nsnapCount=20\nmaxClientCnxns=0\n"
                         + "admin.serverAddress=127.0.0.1\nadmin.serverPort=0\n");
-        Process process = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\"",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ServerProcess.class.getName(),
-                        config.toString())
-                .redirectErrorStream(true)
-                .start();
         List<Socket> idle = new ArrayList<>();
-        try (BufferedReader log = process.inputReader()) {
+        try (ChildProcess server = ProcessCommand.java(ServerProcess.class).arguments(config.toString()).wrappedIn(List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\"")).start()) {
             BlockingClient writer = connect(port);
             for (int i = 0; i < 2 * LIMIT; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), port));
@@ -60,35 +51,18 @@ class OutOfDescriptorsTest {
             for (int i = 0; i < 200; i++) {
                 writer.ask(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
             }
-            assertThat(awaitLine(log, "refused a connection from 127.0.0.1"))
+            assertThat(server.awaitLine("refused a connection from 127.0.0.1"))
                     .contains(LIMIT + " file descriptors", "ulimit -n");
             for (Socket socket : idle) {
                 socket.close();
             }
             connect(port).close();
             writer.close();
-        } finally {
-            process.destroyForcibly().waitFor();
         }
     }
 
     /** The server may need a moment to start, and later to notice that there is room again. */
-    private static BlockingClient connect(int port) throws IOException {
-        while (true) {
-            try {
-                return new BlockingClient(port, 30_000);
-            } catch (java.io.EOFException | SocketException refused) {
-                Thread.onSpinWait();
-            }
-        }
-    }
-
-    private static String awaitLine(BufferedReader log, String part) throws IOException {
-        for (String line = log.readLine(); line != null; line = log.readLine()) {
-            if (line.contains(part)) {
-                return line;
-            }
-        }
-        throw new IOException("the server ended without saying " + part);
+    private static BlockingClient connect(int port) {
+        return await().atMost(Duration.ofSeconds(120)).ignoreExceptionsMatching(e -> e instanceof EOFException || e instanceof SocketException).until(() -> new BlockingClient(port, 30_000), Objects::nonNull);
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.config.ServerConfig;
@@ -36,10 +37,7 @@ class ReportedValuesTest {
             assertThat(word(server, "srvr")).containsPattern("Proposal sizes last/min/max: \\d+/\\d+/\\d+\n");
             ObjectName own = new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id7,name1=replica.7");
             // The beans are registered on another thread, possibly after the server starts serving.
-            long deadlineNanos = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (!beans.isRegistered(own) && System.nanoTime() - deadlineNanos < 0) {
-                Thread.onSpinWait();
-            }
+            await().atMost(Duration.ofSeconds(30)).until(() -> beans.isRegistered(own));
             assertThat(beans.getAttribute(own, "ElectionType")).isEqualTo(1);
         }
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.MemoryBudget;
@@ -35,6 +36,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -294,12 +296,7 @@ class ClientPortTest {
                 .map(caller -> "/127.0.0.1:" + caller.socket.getLocalPort())
                 .sorted()
                 .toList();
-        List<String> listed = listed();
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-                !listed.equals(expected) && System.nanoTime() < end; ) {
-            listed = listed();
-        }
-        assertThat(listed).isEqualTo(expected);
+        await("connections " + expected).atMost(Duration.ofSeconds(10)).until(this::listed, expected::equals);
     }
 
     /** Asked on the event loop, which goes on to hear of ends between two questions. */

@@ -1,5 +1,6 @@
 package io.matriarch.server.link;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -141,15 +142,10 @@ class ListenersTest {
     }
 
     private void dialUntilAccepted(String host) throws Exception {
-        while (true) {
-            try (Socket socket = new Socket(InetAddress.getByName(host), port)) {
-                Channel channel = accepted.poll(10, TimeUnit.SECONDS);
-                assertThat(channel).isNotNull();
-                assertThat(channel.remoteAddress().toString()).endsWith(":" + socket.getLocalPort());
-                return;
-            } catch (IOException notYet) {
-                Thread.onSpinWait();
-            }
+        try (Socket socket = await().ignoreExceptionsInstanceOf(IOException.class).until(() -> new Socket(InetAddress.getByName(host), port), Socket::isConnected)) {
+            Channel channel = accepted.poll(10, TimeUnit.SECONDS);
+            assertThat(channel).isNotNull();
+            assertThat(channel.remoteAddress().toString()).endsWith(":" + socket.getLocalPort());
         }
     }
 

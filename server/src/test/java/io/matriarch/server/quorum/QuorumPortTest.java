@@ -1,5 +1,6 @@
 package io.matriarch.server.quorum;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -442,16 +444,8 @@ class QuorumPortTest {
         return socket;
     }
 
-    private Socket dialWhenOpen() throws IOException {
-        for (int attempt = 0; ; attempt++) {
-            try {
-                return dial();
-            } catch (java.net.ConnectException e) {
-                if (attempt == 100_000) {
-                    throw e;
-                }
-            }
-        }
+    private Socket dialWhenOpen() {
+        return await().atMost(Duration.ofSeconds(10)).ignoreException(ConnectException.class).until(this::dial, Socket::isConnected);
     }
 
     private void onLoop(Runnable action) {

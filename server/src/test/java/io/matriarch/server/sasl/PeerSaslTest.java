@@ -1,5 +1,6 @@
 package io.matriarch.server.sasl;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
@@ -27,9 +28,9 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -266,18 +267,7 @@ class PeerSaslTest {
 
     /** A port is bound a moment after it is told to open, and nobody dials again here. */
     private static void awaitListening(int port) throws IOException {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (true) {
-            try {
-                dial(port).close();
-                return;
-            } catch (ConnectException e) {
-                if (System.nanoTime() - endNanos > 0) {
-                    throw e;
-                }
-                Thread.onSpinWait();
-            }
-        }
+        await().atMost(Duration.ofSeconds(20)).ignoreException(ConnectException.class).until(() -> dial(port), Socket::isConnected).close();
     }
 
     private static Socket dial(int port) throws IOException {
