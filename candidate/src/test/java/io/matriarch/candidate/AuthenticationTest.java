@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,9 +124,7 @@ class AuthenticationTest {
                 .start()) {
             Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
             server.expire(first.sessionId());
-            while (first.isCurrent()) {
-                Thread.onSpinWait();
-            }
+            await().until(() -> !first.isCurrent());
             assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
             assertThat(made).hasValue(2);
         }

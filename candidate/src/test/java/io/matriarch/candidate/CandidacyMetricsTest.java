@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Gauge;
@@ -58,7 +59,7 @@ class CandidacyMetricsTest extends TwoSessions {
     @Test
     void closedCandidacy_isNotRetained_andItsGaugesStayZero() throws Exception {
         WeakReference<Candidacy> closed = bindAndClose();
-        Polling.until(() -> {
+        await().until(() -> {
             System.gc();
             return closed.get() == null;
         });

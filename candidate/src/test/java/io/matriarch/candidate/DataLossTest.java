@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -86,8 +87,8 @@ class DataLossTest {
 
         replaceServer("empty");
 
-        Polling.until(() -> hasProblem(Problem.Cause.DATA_LOST));
-        Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("rejoinAfterDataLoss")));
+        await().until(() -> hasProblem(Problem.Cause.DATA_LOST));
+        await().until(() -> warnings.stream().anyMatch(warning -> warning.contains("rejoinAfterDataLoss")));
         assertThat(candidacy.problems()).extracting(Problem::cause).containsExactly(Problem.Cause.DATA_LOST);
         assertThat(registry.get("matriarch.session.problems")
                         .tag("cause", "data_lost")
@@ -105,7 +106,7 @@ class DataLossTest {
 
         assertThat(candidacy.awaitLeadership(TIMEOUT).orElseThrow().fencingToken())
                 .isGreaterThan(first.fencingToken());
-        Polling.until(() -> session.problems().isEmpty());
+        await().until(() -> session.problems().isEmpty());
     }
 
     @Test
@@ -115,18 +116,18 @@ class DataLossTest {
         session.follow("/race").listener(followed::set).start();
         Candidacy candidacy = session.candidacy("/race").start();
         Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
-        Polling.until(() -> followed.get().isPresent());
+        await().until(() -> followed.get().isPresent());
 
         replaceServer("empty");
 
-        Polling.until(() -> !first.isCurrent());
+        await().until(() -> !first.isCurrent());
         Leadership second = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isLessThan(first.fencingToken());
-        Polling.until(() -> followed.get()
+        await().until(() -> followed.get()
                 .filter(leader -> leader.czxid() < first.fencingToken())
                 .isPresent());
-        Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("lower fencing tokens")));
-        Polling.until(() -> session.problems().isEmpty());
+        await().until(() -> warnings.stream().anyMatch(warning -> warning.contains("lower fencing tokens")));
+        await().until(() -> session.problems().isEmpty());
     }
 
     @Test
@@ -143,12 +144,12 @@ class DataLossTest {
 
         replaceServer("empty");
 
-        Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("lost their data")));
+        await().until(() -> warnings.stream().anyMatch(warning -> warning.contains("lost their data")));
         assertThat(clients)
                 .as("the former session, the temporary one and the new one")
                 .hasSize(3);
         assertThat(clients.get(1).getSessionId()).isNotZero();
-        Polling.until(() -> !clients.get(1).getState().isAlive());
+        await().until(() -> !clients.get(1).getState().isAlive());
     }
 
     @Test
@@ -161,12 +162,12 @@ class DataLossTest {
 
         ZooKeeper observer = server.client();
         try {
-            Polling.until(() -> observer.exists("/kept", false) != null && observer.exists("/group", false) != null);
+            await().until(() -> observer.exists("/kept", false) != null && observer.exists("/group", false) != null);
         } finally {
             observer.close();
         }
-        Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("lost their data")));
-        Polling.until(() -> session.problems().isEmpty());
+        await().until(() -> warnings.stream().anyMatch(warning -> warning.contains("lost their data")));
+        await().until(() -> session.problems().isEmpty());
     }
 
     @Test
@@ -177,13 +178,13 @@ class DataLossTest {
         Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
 
         server.close();
-        Polling.until(() -> hasProblem(Problem.Cause.UNREACHABLE));
-        Polling.until(() -> events.stream().anyMatch(CandidacyEvent.SessionLost.class::isInstance));
+        await().until(() -> hasProblem(Problem.Cause.UNREACHABLE));
+        await().until(() -> events.stream().anyMatch(CandidacyEvent.SessionLost.class::isInstance));
         startServer("original");
 
         assertThat(candidacy.awaitLeadership(TIMEOUT).orElseThrow().fencingToken())
                 .isGreaterThan(first.fencingToken());
-        Polling.until(() -> session.problems().isEmpty());
+        await().until(() -> session.problems().isEmpty());
         assertThat(warnings).noneMatch(warning -> warning.contains("lost their data"));
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -46,11 +47,11 @@ class DeletedZnodeTest extends TwoSessions {
         two.candidacy("/race").start().delegate().whenQueued().get();
         String waiter = "/race/"
                 + Contenders.of(operator.getChildren("/race", false)).names().get(2);
-        Polling.until(() -> server.watchedPaths("/race").contains(waiter));
+        await().until(() -> server.watchedPaths("/race").contains(waiter));
 
         operator.delete(waiter, -1);
 
-        Polling.until(() -> operator.getChildren("/race", false).size() == 3);
+        await().until(() -> operator.getChildren("/race", false).size() == 3);
     }
 
     @Test
@@ -82,7 +83,7 @@ class DeletedZnodeTest extends TwoSessions {
                 Contenders.of(operator.getChildren("/barrier", false)).names()) {
             operator.delete("/barrier/" + name, -1);
         }
-        Polling.until(() ->
+        await().until(() ->
                 Contenders.of(operator.getChildren("/barrier", false)).names().size() == 2);
 
         assertThat(fast.leave(Duration.ofMillis(500)))
@@ -98,13 +99,13 @@ class DeletedZnodeTest extends TwoSessions {
         FutureTask<Optional<HeldLock>> next =
                 new FutureTask<>(() -> two.semaphore("/s", 1).tryAcquire(TIMEOUT));
         new Thread(next).start();
-        Polling.until(() -> server.watchedPaths("/s").contains("/s/permits"));
+        await().until(() -> server.watchedPaths("/s").contains("/s/permits"));
         List<String> turn = operator.getChildren("/s/line", false);
 
         operator.delete("/s/line/" + turn.get(0), -1);
 
         // Outside the queue, the caller would lose every permit to those in it.
-        Polling.until(() -> !operator.getChildren("/s/line", false).isEmpty());
+        await().until(() -> !operator.getChildren("/s/line", false).isEmpty());
         held.close();
         assertThat(next.get()).isPresent();
     }
@@ -116,12 +117,12 @@ class DeletedZnodeTest extends TwoSessions {
             starts.incrementAndGet();
             new CountDownLatch(1).await();
         });
-        Polling.until(() -> starts.get() == 2);
+        await().until(() -> starts.get() == 2);
         byte[] plan = operator.getData("/shares/plan", false, null);
 
         operator.delete("/shares/plan", -1);
 
-        Polling.until(() -> operator.exists("/shares/plan", false) != null);
+        await().until(() -> operator.exists("/shares/plan", false) != null);
         assertThat(operator.getData("/shares/plan", false, null)).isEqualTo(plan);
         assertThat(shares.parts()).containsExactly("a", "b");
         assertThat(starts).hasValue(2);
@@ -157,7 +158,7 @@ class DeletedZnodeTest extends TwoSessions {
                             ZooDefs.Ids.OPEN_ACL_UNSAFE,
                             CreateMode.EPHEMERAL_SEQUENTIAL)));
 
-            Polling.until(() -> candidacy.delegate().whenQueued().isDone()
+            await().until(() -> candidacy.delegate().whenQueued().isDone()
                     && former.timeToStop().isZero());
             assertThat(operator.exists(former.path(), false)).isNotNull();
             assertThatExceptionOfType(KeeperException.NoNodeException.class)

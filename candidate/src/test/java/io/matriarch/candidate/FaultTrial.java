@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.proxy.ClientProxy;
@@ -23,6 +24,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.awaitility.core.ThrowingRunnable;
 
 /**
  * One run of a {@link RecipeScenario} with a plan of faults. The faults hit the {@link #victim} session; the {@link #rival} session
@@ -205,20 +207,16 @@ final class FaultTrial {
         }
     }
 
-    void until(String what, Callable<Boolean> condition) throws Exception {
-        assertThat(Polling.poll(TIMEOUT, condition, holds -> holds)).as(what).isTrue();
+    void until(String what, Callable<Boolean> condition) {
+        await(what).atMost(TIMEOUT).until(condition);
     }
 
-    private static void untilEmpty(String what, Callable<List<String>> source) throws Exception {
-        assertThat(Polling.poll(TIMEOUT, source, List::isEmpty)).as(what).isEmpty();
+    private static void untilEmpty(String what, Callable<List<String>> source) {
+        await(what).atMost(TIMEOUT).until(source, List::isEmpty);
     }
 
-    void eventually(String what, Polling.Assertion assertion) throws Exception {
-        try {
-            Polling.untilAsserted(TIMEOUT, assertion);
-        } catch (AssertionError e) {
-            throw new AssertionError(what + ": " + e.getMessage(), e);
-        }
+    void eventually(String what, ThrowingRunnable assertion) {
+        await(what).atMost(TIMEOUT).untilAsserted(assertion);
     }
 
     /** Bounds a loop in a scenario. */

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.election.ElectionInternals;
@@ -37,7 +38,7 @@ class ForeignZnodesTest extends TwoSessions {
     }
 
     private void awaitWarning(String path, String library) throws Exception {
-        Polling.until(
+        await().until(
                 () -> warnings.stream().anyMatch(warning -> warning.startsWith(path + " holds znodes of " + library)));
     }
 
@@ -54,7 +55,7 @@ class ForeignZnodesTest extends TwoSessions {
     @Test
     void holder_reportsAZnodeThatJoinsLater() throws Exception {
         session.lock("/lock", LockLayout.KAZOO).acquire();
-        Polling.until(() -> server.watchedPaths("/lock").contains("/lock"));
+        await().until(() -> server.watchedPaths("/lock").contains("/lock"));
         ZooKeeper foreign = server.client();
         try {
             foreign.create(
@@ -63,7 +64,7 @@ class ForeignZnodesTest extends TwoSessions {
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.EPHEMERAL_SEQUENTIAL);
 
-            Polling.until(() ->
+            await().until(() ->
                     warnings.stream().anyMatch(warning -> warning.startsWith("/lock holds znodes named x-*-mutex-*,")));
         } finally {
             foreign.close();

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.proxy.ClientProxy;
@@ -95,7 +96,7 @@ class FormerSessionTest {
 
         giveUpSession();
 
-        Polling.until(() -> !first.isCurrent());
+        await().until(() -> !first.isCurrent());
         assertThat(candidacy.awaitLeadership(TIMEOUT).orElseThrow().fencingToken())
                 .isGreaterThan(first.fencingToken());
         assertThat(observer.getChildren("/race", false)).hasSize(1);
@@ -170,11 +171,11 @@ class FormerSessionTest {
         observer.create("/theirs", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         session.keep("/theirs", new byte[0]);
         session.keep("/kept", new byte[0]);
-        Polling.until(() -> observer.exists("/kept", false) != null);
+        await().until(() -> observer.exists("/kept", false) != null);
 
         long former = giveUpSession();
 
-        Polling.until(() -> isOwnedByAnotherThan(former, "/kept"));
+        await().until(() -> isOwnedByAnotherThan(former, "/kept"));
         assertThat(observer.exists("/theirs", false).getEphemeralOwner()).isEqualTo(observer.getSessionId());
     }
 
@@ -187,11 +188,11 @@ class FormerSessionTest {
             most.accumulateAndGet(members.size(), Math::max);
             members.forEach(member -> owners.add(member.sessionId()));
         });
-        Polling.until(() -> !owners.isEmpty());
+        await().until(() -> !owners.isEmpty());
 
         long former = giveUpSession();
 
-        Polling.until(() -> owners.stream().anyMatch(owner -> owner != former));
+        await().until(() -> owners.stream().anyMatch(owner -> owner != former));
         assertThat(most).as("a barrier would count one party as two").hasValue(1);
     }
 
@@ -204,8 +205,8 @@ class FormerSessionTest {
         Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
 
         long former = giveUpSession();
-        Polling.until(() -> events.stream().anyMatch(CandidacyEvent.Waiting.class::isInstance));
-        Polling.until(() -> server.watchedPaths("/race").stream().anyMatch(path -> !path.equals(first.path())));
+        await().until(() -> events.stream().anyMatch(CandidacyEvent.Waiting.class::isInstance));
+        await().until(() -> server.watchedPaths("/race").stream().anyMatch(path -> !path.equals(first.path())));
         server.expire(former);
 
         assertThat(candidacy.awaitLeadership(Duration.ofSeconds(4))).isPresent();

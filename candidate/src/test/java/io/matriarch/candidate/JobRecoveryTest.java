@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
@@ -68,7 +69,7 @@ class JobRecoveryTest extends TwoSessions {
     /** Starts the first instance at midnight, and sets the clock to its first run at 03:00. */
     private ScheduledJob startFirst(ScheduledJob.Builder builder, ScheduledJob.FencedWork work) throws Exception {
         ScheduledJob job = builder.start(work);
-        Polling.until(() -> server.watchedPaths(PATH).contains(PATH + "/runs"));
+        await().until(() -> server.watchedPaths(PATH).contains(PATH + "/runs"));
         now = hour(3);
         assertThat(nextRun()).isEqualTo(hour(3));
         return job;
@@ -85,19 +86,19 @@ class JobRecoveryTest extends TwoSessions {
     }
 
     private static void awaitOutcomes(ScheduledJob job, JobRun.Outcome... expected) throws Exception {
-        Polling.untilAsserted(
+        await().untilAsserted(
                 () -> assertThat(job.runs()).extracting(JobRun::outcome).containsExactly(expected));
     }
 
     private void awaitWarning(String... facts) throws Exception {
-        Polling.untilAsserted(() ->
+        await().untilAsserted(() ->
                 assertThat(warnings).anySatisfy(warning -> assertThat(warning).contains(facts)));
     }
 
     private void awaitFollower() throws Exception {
         // The leader watches its own znode, so only a watch on both znodes shows that the follower has read its
         // predecessor.
-        Polling.until(() -> server.watchedPaths(PATH).stream()
+        await().until(() -> server.watchedPaths(PATH).stream()
                         .filter(path -> path.contains("/instances/"))
                         .count()
                 == 2);
@@ -175,7 +176,7 @@ class JobRecoveryTest extends TwoSessions {
         NavigableSet<Instant> calendar = new ConcurrentSkipListSet<>(List.of(hour(3), hour(1000)));
         ScheduledJob first = runOnce(one.job(PATH, calendar::higher).clock(() -> now));
         calendar.add(hour(5));
-        Polling.until(() -> new String(operator.getData(PATH + "/next", false, null), StandardCharsets.UTF_8)
+        await().until(() -> new String(operator.getData(PATH + "/next", false, null), StandardCharsets.UTF_8)
                 .endsWith(hour(5).toString()));
         first.close();
 
@@ -253,14 +254,14 @@ class JobRecoveryTest extends TwoSessions {
         List<ElectionSession> instances = List.of(session, two);
         instances.forEach(instance -> dailyAt(3, instance).start(recorded));
         for (ElectionSession instance : instances) {
-            Polling.untilAsserted(() -> assertThat(instance.problems())
+            await().untilAsserted(() -> assertThat(instance.problems())
                     .anyMatch(problem ->
                             problem.cause() == cause && problem.message().contains(PATH)));
         }
         now = hour(24 + 10);
         operator.delete(PATH + "/runs", -1);
         assertThat(nextRun()).isEqualTo(hour(24 + 3));
-        Polling.until(() -> session.problems().isEmpty() && two.problems().isEmpty());
+        await().until(() -> session.problems().isEmpty() && two.problems().isEmpty());
     }
 
     @Test

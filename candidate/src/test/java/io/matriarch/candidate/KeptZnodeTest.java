@@ -1,8 +1,8 @@
 package io.matriarch.candidate;
 
-import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.await.Await;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ class KeptZnodeTest {
 
     /** Polls, because a content watch may miss a znode that is deleted and recreated with the same content. */
     private void awaitSuccessorOf(Stat previous, String content) {
-        Polling.await()
+        Await.await()
                 .atMost(Duration.ofSeconds(30))
                 .ignoreException(KeeperException.NoNodeException.class)
                 .until(() -> {
@@ -102,7 +102,7 @@ class KeptZnodeTest {
         server.expire(second.getEphemeralOwner());
         awaitSuccessorOf(second, "2");
         znode.close();
-        Polling.await().atMost(Duration.ofSeconds(30)).until(() -> other.exists(PATH, false) == null);
+        Await.await().atMost(Duration.ofSeconds(30)).until(() -> other.exists(PATH, false) == null);
     }
 
     @Test

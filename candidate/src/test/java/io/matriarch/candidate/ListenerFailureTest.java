@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,9 +135,7 @@ class ListenerFailureTest {
         CountDownLatch release = new CountDownLatch(1);
         busy.execute(() -> awaitUninterruptibly(release));
         first.resign();
-        while (first.leadership().isPresent()) {
-            Thread.onSpinWait();
-        }
+        await().until(() -> first.leadership().isEmpty());
         busy.shutdownNow(); // forgets what it took
         assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
         next.close();
@@ -180,11 +180,10 @@ class ListenerFailureTest {
     }
 
     private static void awaitRenewal(Leadership leadership) {
-        Duration least = leadership.remaining();
-        for (Duration left = least; left.compareTo(least) <= 0; left = leadership.remaining()) {
-            least = left;
-            assertThat(leadership.isCurrent()).as("renewed in time").isTrue();
-            Thread.onSpinWait();
-        }
+        AtomicReference<Duration> previous = new AtomicReference<>(leadership.remaining());
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).failFast("not renewed in time", () -> !leadership.isCurrent()).until(() -> {
+            Duration left = leadership.remaining();
+            return left.compareTo(previous.getAndSet(left)) > 0;
+        });
     }
 }

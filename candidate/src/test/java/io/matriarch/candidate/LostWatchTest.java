@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +66,7 @@ class LostWatchTest {
 
     /** Waits for a watch on {@code watched}, loses all watches and makes the change. */
     private void unnoticed(String watched, Change change) throws Exception {
-        Polling.until(() -> server.watchedPaths(watched).contains(watched));
+        await().until(() -> server.watchedPaths(watched).contains(watched));
         server.loseWatches();
         change.apply();
     }
@@ -97,7 +98,7 @@ class LostWatchTest {
                 .delegate()
                 .whenQueued()
                 .get();
-        Polling.until(() -> server.watchedPaths("/race").stream()
+        await().until(() -> server.watchedPaths("/race").stream()
                         .filter(path -> !path.equals("/race"))
                         .count()
                 == 3);
@@ -110,7 +111,7 @@ class LostWatchTest {
         });
         long startNanos = System.nanoTime();
 
-        Polling.until(() -> operations.size() >= 4);
+        await().until(() -> operations.size() >= 4);
 
         assertThat(operations).containsOnly(ZooDefs.OpCode.exists);
         assertThat(System.nanoTime() - startNanos)
@@ -141,9 +142,9 @@ class LostWatchTest {
         AtomicReference<Candidacy> leader = new AtomicReference<>();
 
         unnoticed("/race", () -> leader.set(other.candidacy("/race").start()));
-        Polling.until(() -> seen.get().isPresent());
+        await().until(() -> seen.get().isPresent());
         unnoticed(seen.get().orElseThrow().path(), leader.get()::close);
-        Polling.until(() -> seen.get().isEmpty());
+        await().until(() -> seen.get().isEmpty());
     }
 
     @Test
@@ -152,22 +153,22 @@ class LostWatchTest {
         waiting.group("/group").watch(seen::set);
 
         unnoticed("/group", () -> waiting.group("/group").join(new byte[0]));
-        Polling.until(() -> seen.get().size() == 1);
+        await().until(() -> seen.get().size() == 1);
         String member = seen.get().get(0).path();
         unnoticed(member, () -> operator.setData(member, new byte[1], -1));
-        Polling.until(() -> seen.get().get(0).content().length == 1);
+        await().until(() -> seen.get().get(0).content().length == 1);
         unnoticed(member, () -> operator.delete(member, -1));
-        Polling.until(() -> seen.get().stream().anyMatch(one -> !one.path().equals(member)));
+        await().until(() -> seen.get().stream().anyMatch(one -> !one.path().equals(member)));
     }
 
     @Test
     void keptZnode_isCreatedAgain() throws Exception {
         waiting.keep("/kept", new byte[0]);
-        Polling.until(() -> operator.exists("/kept", false) != null);
+        await().until(() -> operator.exists("/kept", false) != null);
 
         unnoticed("/kept", () -> operator.delete("/kept", -1));
 
-        Polling.until(() -> operator.exists("/kept", false) != null);
+        await().until(() -> operator.exists("/kept", false) != null);
     }
 
     @Test
@@ -179,11 +180,11 @@ class LostWatchTest {
                         seen.set(content.map(bytes -> new String(bytes, UTF_8)).orElse("none")));
 
         unnoticed("/setting", () -> create("/setting", "a"));
-        Polling.until(() -> seen.get().equals("a"));
+        await().until(() -> seen.get().equals("a"));
         unnoticed("/setting", () -> operator.setData("/setting", "b".getBytes(UTF_8), -1));
-        Polling.until(() -> seen.get().equals("b"));
+        await().until(() -> seen.get().equals("b"));
         unnoticed("/setting", () -> operator.delete("/setting", -1));
-        Polling.until(() -> seen.get().equals("none"));
+        await().until(() -> seen.get().equals("none"));
     }
 
     @Test
@@ -203,7 +204,7 @@ class LostWatchTest {
             create("/tree/50", "");
         });
 
-        Polling.until(() -> watch.tree().keySet().containsAll(Set.of("/tree/30/child", "/tree/50"))
+        await().until(() -> watch.tree().keySet().containsAll(Set.of("/tree/30/child", "/tree/50"))
                 && !watch.tree().containsKey("/tree/48")
                 && new String(watch.tree().get("/tree/49").content(), UTF_8).equals("new"));
         assertThat(isCompleteAgain).as("a recheck is no full scan").isFalse();

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -51,16 +52,16 @@ class ProblemsTest extends TwoSessions {
             operator.create("/closed", new byte[0], ADMIN_ONLY, CreateMode.PERSISTENT);
             AutoCloseable first = recipe.apply(one);
             AutoCloseable second = recipe.apply(two);
-            Polling.until(() -> !one.problems().isEmpty() && !two.problems().isEmpty());
+            await().until(() -> !one.problems().isEmpty() && !two.problems().isEmpty());
             assertThat(one.problems())
                     .allMatch(problem -> problem.cause() == Problem.Cause.DENIED
                             && problem.message().contains("/closed"));
 
             first.close();
-            Polling.until(() -> one.problems().isEmpty());
+            await().until(() -> one.problems().isEmpty());
             assertThat(two.problems()).isNotEmpty();
             operator.setACL("/closed", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
-            Polling.until(() -> two.problems().isEmpty());
+            await().until(() -> two.problems().isEmpty());
             second.close();
         } finally {
             operator.close();
@@ -79,7 +80,7 @@ class ProblemsTest extends TwoSessions {
 
         Shares shares = one.share("/open/shares", List.of("0"), (part, leadership) -> new CountDownLatch(1).await());
 
-        Polling.until(() -> !shares.parts().isEmpty() && one.problems().isEmpty());
+        await().until(() -> !shares.parts().isEmpty() && one.problems().isEmpty());
     }
 
     @Test
@@ -100,11 +101,11 @@ class ProblemsTest extends TwoSessions {
 
             stuck.resign();
 
-            Polling.until(
+            await().until(
                     () -> stuck.problems().stream().anyMatch(problem -> problem.cause() == Problem.Cause.OVERRUN));
             assertThat(bystander.problems()).noneMatch(problem -> problem.cause() == Problem.Cause.OVERRUN);
             mayReturn.complete(null);
-            Polling.until(() -> session.problems().isEmpty());
+            await().until(() -> session.problems().isEmpty());
         }
     }
 
@@ -121,7 +122,7 @@ class ProblemsTest extends TwoSessions {
                 .start()) {
             assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
 
-            Polling.until(
+            await().until(
                     () -> warnings.stream().anyMatch(warning -> warning.contains("10000 ms instead of 120000 ms")));
             assertThat(candidacy.problems()).isEmpty();
         }
@@ -141,6 +142,6 @@ class ProblemsTest extends TwoSessions {
 
         candidacy.close();
 
-        Polling.until(() -> !made.getState().isAlive());
+        await().until(() -> !made.getState().isAlive());
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -188,10 +189,7 @@ class RefusalTest {
     }
 
     private void awaitChildren(String path, int count) throws Exception {
-        while (outside.exists(path, false) == null
-                || outside.getChildren(path, false).size() < count) {
-            Thread.onSpinWait();
-        }
+        await().until(() -> outside.exists(path, false) != null && outside.getChildren(path, false).size() >= count);
     }
 
     @Test

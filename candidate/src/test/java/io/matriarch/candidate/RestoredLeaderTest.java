@@ -3,14 +3,12 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import java.io.File;
-import java.io.IOException;
+import io.matriarch.harness.await.Await;
+import io.matriarch.harness.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +35,7 @@ class RestoredLeaderTest {
 
     @BeforeEach
     void start() throws Exception {
-        assumeThat(canRestore()).as("criu can restore processes here").isTrue();
+        assumeThat(ProcessCommand.of("criu", "check").succeeds()).as("criu can restore processes here").isTrue();
         server = ApacheServer.start(directory, 600_000);
         said = directory.resolve("said");
         images = Files.createDirectory(directory.resolve("images"));
@@ -56,62 +54,19 @@ class RestoredLeaderTest {
         process.destroyForcibly();
     }
 
-    private static boolean canRestore() throws InterruptedException {
-        try {
-            return new ProcessBuilder("criu", "check")
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false; // it is not installed
-        }
-    }
-
-    private void startLeader(int timeoutMillis) throws Exception {
+    private void startLeader(int timeoutMillis) {
         // A session of its own: what is restored must be whole.
-        pid = new ProcessBuilder(
-                        "/usr/bin/setsid",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:-UsePerfData",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WokenCandidate.class.getName(),
-                        server.address(),
-                        RACE,
-                        Integer.toString(timeoutMillis))
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(said.toFile())
-                .redirectError(new File("/dev/null"))
-                .start()
-                .pid();
+        pid = ProcessCommand.java(WokenCandidate.class, "-XX:-UsePerfData").arguments(server.address(), RACE, Integer.toString(timeoutMillis)).wrappedIn(List.of("/usr/bin/setsid")).inputFrom(Path.of("/dev/null")).outputTo(said).errorsTo(Path.of("/dev/null")).start().pid();
         await("will");
         await("leads");
     }
 
-    private void await(String line) throws Exception {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!Files.readAllLines(said).contains(line)) {
-            assertThat(System.nanoTime() - end)
-                    .as("waiting for \"%s\" behind %s", line, Files.readAllLines(said))
-                    .isNegative();
-            Thread.onSpinWait();
-        }
+    private void await(String line) {
+        Await.await(line).atMost(TIMEOUT).until(() -> Files.readAllLines(said), lines -> lines.contains(line));
     }
 
-    private void criu(String command, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("criu", command, "-D", images.toString()));
-        words.addAll(List.of("--tcp-close", "--shell-job", "-v2", "-o", command + ".log"));
-        words.addAll(List.of(options));
-        Process criu = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        assertThat(criu.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(criu.exitValue())
-                .as("%s: %s", words, images.resolve(command + ".log"))
-                .isZero();
+    private void criu(String command, String... options) {
+        ProcessCommand.of("criu", command, "-D", images.toString()).arguments("--tcp-close", "--shell-job", "-v2", "-o", command + ".log").arguments(options).run().checked();
     }
 
     private void writeToFiles() throws Exception {

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -139,12 +140,12 @@ class RollingDeploymentTest {
     }
 
     private static void awaitChildren(String parent, int count) throws Exception {
-        Polling.until(() -> observer.exists(parent, false) != null
+        await().until(() -> observer.exists(parent, false) != null
                 && observer.getChildren(parent, false).size() == count);
     }
 
     private static <T> void awaitValue(AtomicReference<T> latest, T expected) throws Exception {
-        Polling.untilAsserted(() -> assertThat(latest).hasValue(expected));
+        await().untilAsserted(() -> assertThat(latest).hasValue(expected));
     }
 
     @EachOldVersion
@@ -244,7 +245,7 @@ class RollingDeploymentTest {
         });
         assertThat(values).hasSize(41).doesNotHaveDuplicates().contains(1L, 41L);
         for (Application application : both) {
-            Polling.until(() -> application.readCounter(path) == 41);
+            await().until(() -> application.readCounter(path) == 41);
         }
     }
 
@@ -349,7 +350,7 @@ class RollingDeploymentTest {
         first.take(path, TIMEOUT).orElseThrow().close();
         first.enqueue(path, "untouched", "");
         assertThat(second.remove(path, "untouched")).isOne();
-        Polling.until(() -> second.remove(path, "returned") == 1);
+        await().until(() -> second.remove(path, "returned") == 1);
         assertThat(first.take(path, SHORT)).isEmpty();
     }
 
@@ -416,7 +417,7 @@ class RollingDeploymentTest {
         for (Version version : List.of(Version.NEW, old, Version.NEW)) {
             int before = executed.size();
             Job job = start(version).schedule(path, PERIOD, executed::add);
-            Polling.until(() -> executed.size() >= before + 2);
+            await().until(() -> executed.size() >= before + 2);
             job.close();
             history = job.runs();
         }
@@ -429,14 +430,14 @@ class RollingDeploymentTest {
     @EachOldVersion
     void job_whoseScheduleChangesWithTheUpgrade_runsNoPastTime(Version old) throws Exception {
         Job before = start(old).schedule(path, PERIOD, due -> {});
-        Polling.until(() -> !before.runs().isEmpty());
+        await().until(() -> !before.runs().isEmpty());
         before.close();
         List<Run> history = before.runs();
         Instant unscheduled = history.get(history.size() - 1).due().plusMillis(1);
 
         // The first multiple of this period since 1970 has just passed.
         Job after = start(Version.NEW).schedule(path, Duration.ofMillis(unscheduled.toEpochMilli()), due -> {});
-        Polling.until(() -> observer.exists(path + "/next", false) != null);
+        await().until(() -> observer.exists(path + "/next", false) != null);
         assertThat(JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8)))
                 .isAfter(Instant.now());
         assertThat(after.runs()).extracting(Run::due).doesNotContain(unscheduled);
@@ -448,13 +449,13 @@ class RollingDeploymentTest {
         List<Instant> bySecond = new CopyOnWriteArrayList<>();
 
         Job first = start(pair.first).schedule(path, PERIOD, byFirst::add);
-        Polling.until(() -> !byFirst.isEmpty());
+        await().until(() -> !byFirst.isEmpty());
         Job second = start(pair.second).schedule(path, PERIOD, bySecond::add);
-        Polling.until(() -> second.runs().size() >= 3);
+        await().until(() -> second.runs().size() >= 3);
         assertThat(bySecond).isEmpty();
 
         first.close();
-        Polling.until(() -> bySecond.size() >= 3);
+        await().until(() -> bySecond.size() >= 3);
         second.close();
         List<Run> history = second.runs();
         assertThat(first.runs()).isEqualTo(history);
@@ -489,7 +490,7 @@ class RollingDeploymentTest {
         assertThat(second.runs()).containsExactly(new Run(abandoned, "RUNNING"));
 
         server.expire(sessionId);
-        Polling.until(() -> bySecond.size() >= 2);
+        await().until(() -> bySecond.size() >= 2);
         second.close();
         assertThat(bySecond).doesNotContain(abandoned);
         assertThat(second.runs()).contains(new Run(abandoned, "LEFT"), new Run(bySecond.get(0), "DONE"));
@@ -534,7 +535,7 @@ class RollingDeploymentTest {
         void awaitShares(Map<String, Integer> counts) throws Exception {
             List<String> expected = new ArrayList<>();
             counts.forEach((name, count) -> expected.addAll(Collections.nCopies(count, name)));
-            Polling.untilAsserted(
+            await().untilAsserted(
                     () -> assertThat(new ArrayList<>(owners.values())).containsExactlyInAnyOrderElementsOf(expected));
         }
     }

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -23,7 +24,7 @@ class ServiceDirectoryTest extends TwoSessions {
     private final AtomicReference<List<ServiceInstance>> found = new AtomicReference<>();
 
     private void awaitFound(ServiceInstance... expected) throws Exception {
-        Polling.untilAsserted(() -> assertThat(found.get()).containsExactly(expected));
+        await().untilAsserted(() -> assertThat(found.get()).containsExactly(expected));
     }
 
     /** Creates persistent znodes from pairs of path and content, and then registers {@link #LAST}. */
@@ -54,7 +55,7 @@ class ServiceDirectoryTest extends TwoSessions {
 
         directory.update(registration, instance.withEnabled(false));
         awaitFound();
-        Polling.untilAsserted(() -> assertThat(all.get()).containsExactly(instance.withEnabled(false)));
+        await().untilAsserted(() -> assertThat(all.get()).containsExactly(instance.withEnabled(false)));
         directory.update(registration, instance);
         awaitFound(instance);
     }

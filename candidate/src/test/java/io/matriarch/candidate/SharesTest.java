@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -68,9 +69,7 @@ class SharesTest {
     }
 
     private static void awaitParts(Shares shares, int count) {
-        while (shares.parts().size() != count) {
-            Thread.onSpinWait();
-        }
+        await().until(shares::parts, parts -> parts.size() == count);
     }
 
     @Test

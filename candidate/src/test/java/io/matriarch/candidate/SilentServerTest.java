@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -27,12 +28,12 @@ class SilentServerTest extends TwoSessions {
         assertThat(one.candidacy("/race").listener(events::add).start().awaitLeadership(TIMEOUT))
                 .isPresent();
         ContentWatch watch = one.watchContent("/setting", content -> {});
-        Polling.until(() -> server.watchedPaths("/setting").contains("/setting"));
+        await().until(() -> server.watchedPaths("/setting").contains("/setting"));
 
         proxy.dropRequest(OpCode.removeWatches);
         watch.close();
 
-        Polling.until(
+        await().until(
                 () -> count(CandidacyEvent.Disconnected.class) == 1 && count(CandidacyEvent.Connected.class) == 2);
     }
 
@@ -48,9 +49,9 @@ class SilentServerTest extends TwoSessions {
 
             proxy.close();
 
-            Polling.until(() ->
+            await().until(() ->
                     session.problems().stream().anyMatch(problem -> problem.cause() == Problem.Cause.UNREACHABLE));
-            Polling.until(() -> count(CandidacyEvent.SessionLost.class) > 0);
+            await().until(() -> count(CandidacyEvent.SessionLost.class) > 0);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.matriarch.candidate.internal.blocking;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.Internals;
-import io.matriarch.candidate.Polling;
 import io.matriarch.candidate.TwoSessions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ class LockWaitersTest extends TwoSessions {
         interrupted.forEach(waiter -> waiter.cancel(true));
         ZooKeeper observer = server.client();
         try {
-            Polling.until(() -> observer.exists("/hot", false).getNumChildren() == 2);
+            await().until(() -> observer.exists("/hot", false).getNumChildren() == 2);
         } finally {
             observer.close();
         }

@@ -1,12 +1,12 @@
 package io.matriarch.candidate.internal.queue;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Internals;
-import io.matriarch.candidate.Polling;
 import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.WorkQueue;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
@@ -123,7 +123,7 @@ class QueueRecoveryTest extends TwoSessions {
             assertThat(item.done()).isTrue();
         }
         assertThat(seen).doesNotHaveDuplicates();
-        Polling.until(() -> two.queue("/q").take(Duration.ZERO).isEmpty()
+        await().until(() -> two.queue("/q").take(Duration.ZERO).isEmpty()
                 && operator.getChildren("/q/overflow", false).isEmpty());
         assertThat(two.queue("/q").size()).isZero();
     }
@@ -162,7 +162,7 @@ class QueueRecoveryTest extends TwoSessions {
         if (claimed * PADDING.length() < 768 * 1024) {
             assertThat(take(two).id()).isEqualTo("fine");
         } else {
-            Polling.until(() -> two.queue("/q").take(Duration.ZERO).isEmpty()
+            await().until(() -> two.queue("/q").take(Duration.ZERO).isEmpty()
                     && !two.problems().isEmpty());
             assertThat(two.problems().get(0).message()).contains("/q/items", "claimed");
             operator.delete(marks.get(0), -1);
@@ -206,7 +206,7 @@ class QueueRecoveryTest extends TwoSessions {
         WorkQueue.Item item = take(one);
         deleteAll("/q/items");
         assertThat(item.done()).isFalse();
-        Polling.until(() -> operator.getChildren("/q/taken", false).isEmpty());
+        await().until(() -> operator.getChildren("/q/taken", false).isEmpty());
     }
 
     @Test
@@ -243,7 +243,7 @@ class QueueRecoveryTest extends TwoSessions {
         assertThat(take(one).done()).isTrue();
         FutureTask<WorkQueue.Item> waiting = new FutureTask<>(() -> take(one));
         new Thread(waiting).start();
-        Polling.until(() -> server.watchedPaths("/q").contains("/q/items"));
+        await().until(() -> server.watchedPaths("/q").contains("/q/items"));
         deleteAll(path);
         two.queue("/q").add("after", EMPTY);
         assertThat(waiting.get().done()).isTrue();
@@ -257,7 +257,7 @@ class QueueRecoveryTest extends TwoSessions {
         ZooKeeper former = Internals.of(one).keeper().client();
         proxy.dropRequest(ZooDefs.OpCode.closeSession);
         Internals.of(one).execute(Internals.of(one).keeper()::renew);
-        Polling.until(() -> !former.getState().isAlive());
+        await().until(() -> !former.getState().isAlive());
         assertThat(item.done()).isFalse();
         assertThat(take(two).deliveries()).isEqualTo(2);
         assertThat(operator.exists("/former-session", false)).isNotNull();
@@ -278,7 +278,7 @@ class QueueRecoveryTest extends TwoSessions {
             session.queue("/q").add("after", EMPTY);
             assertThatThrownBy(() -> take(session)).hasMessageContaining("lost their data");
             assertThat(session.queue("/q").size()).isOne();
-            Polling.until(() -> new BlockingRequests(Internals.of(session))
+            await().until(() -> new BlockingRequests(Internals.of(session))
                     .children("/q/taken")
                     .isEmpty());
         }
@@ -295,7 +295,7 @@ class QueueRecoveryTest extends TwoSessions {
         }
         threads.shutdown();
         BlockingRequests calls = new BlockingRequests(Internals.of(two));
-        Polling.until(() -> calls.children("/q/waiting").size() >= 32);
+        await().until(() -> calls.children("/q/waiting").size() >= 32);
         assertThat(one.queue("/q").take(Duration.ofMillis(10))).isEmpty();
         for (int i = 0; i < count; i++) {
             assertThat(calls.children("/q/waiting").size()).isLessThanOrEqualTo(32);

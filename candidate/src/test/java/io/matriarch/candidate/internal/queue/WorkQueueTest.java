@@ -1,6 +1,6 @@
 package io.matriarch.candidate.internal.queue;
 
-import static io.matriarch.candidate.Polling.await;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.will;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -10,7 +11,7 @@ import com.sun.jdi.connect.Connector;
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.LastWill;
-import io.matriarch.candidate.Polling;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -100,38 +102,22 @@ class LastWillTest {
         return start(javaCommand(javaOptions));
     }
 
-    private List<String> javaCommand(List<String> javaOptions) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        command.addAll(javaOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MortalCandidate.class.getName()));
-        command.addAll(List.of(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS)));
-        return command;
+    private ProcessCommand javaCommand(List<String> javaOptions) {
+        return ProcessCommand.java(MortalCandidate.class, javaOptions.toArray(String[]::new)).arguments(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS));
     }
 
     private static void assertLeads(BufferedReader output) throws IOException {
         assertThat(List.of(output.readLine(), output.readLine())).containsExactlyInAnyOrder("will", "leads");
     }
 
-    private Process start(List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+    private Process start(ProcessCommand command) {
+        Process process = command.separateErrors().start().process();
         processes.add(process);
         return process;
     }
 
     private static ProcessHandle witnessOf(Process leader, long other) {
-        while (!Thread.currentThread().isInterrupted()) {
-            for (ProcessHandle child : leader.toHandle().children().toList()) {
-                if (child.pid() != other) {
-                    return child;
-                }
-            }
-            Thread.onSpinWait();
-        }
-        throw new AssertionError("there is no witness");
+        return await("a witness").atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> leader.children().filter(child -> child.pid() != other).findFirst(), Optional::isPresent).orElseThrow();
     }
 
     private void awaitEnd(String znode) throws Exception {
@@ -190,10 +176,8 @@ class LastWillTest {
     @Test
     void leaderWithALargeHeap_isReplacedBeforeItsMemoryIsFreed() throws Exception {
         assumeThat(Path.of("/usr/bin/setpriv")).exists();
-        List<String> command =
-                new ArrayList<>(List.of("/bin/sh", "-c", "exec 3<&0; \"$@\" <&3 & exec sleep 600", "sh"));
-        command.addAll(javaCommand(List.of()));
-        Process parent = start(command);
+        List<String> command = List.of("/bin/sh", "-c", "exec 3<&0; \"$@\" <&3 & exec sleep 600", "sh");
+        Process parent = start(javaCommand(List.of()).wrappedIn(command));
         assertLeads(parent.inputReader());
         ProcessHandle leader = parent.children().findFirst().orElseThrow();
         ProcessHandle witness = leader.children().findFirst().orElseThrow();
@@ -239,7 +223,7 @@ class LastWillTest {
         ProcessHandle witness = witnessOf(leader, -1);
         signal("STOP", leader.pid());
         // SIGUSR1 kills the leader unless all its threads have stopped, and a thread stops only when it gets a CPU.
-        Polling.until(() -> isStopped(leader));
+        await().until(() -> isStopped(leader));
         signal("USR1", leader.pid());
         signal("USR2", leader.pid());
         signal("USR1", witness.pid());
@@ -287,7 +271,7 @@ class LastWillTest {
     }
 
     private void signal(String name, long to) throws Exception {
-        assertThat(start(List.of("/bin/kill", "-" + name, Long.toString(to))).waitFor())
+        assertThat(start(ProcessCommand.of("/bin/kill", "-" + name, Long.toString(to))).waitFor())
                 .isZero();
     }
 
@@ -303,13 +287,12 @@ class LastWillTest {
     /** Starts a candidate in a new PID namespace whose PID 1 is {@code script}. Its output includes its warnings. */
     private Process container(String script) throws Exception {
         String unshare = "unshare --user --map-root-user --pid --fork --mount-proc ";
-        assumeThat(start(List.of(BASH, "-c", unshare + "true")).waitFor())
+        assumeThat(start(ProcessCommand.of(BASH, "-c", unshare + "true")).waitFor())
                 .as("PID namespaces are available")
                 .isZero();
         List<String> command = new ArrayList<>(List.of(BASH, "-c", "exec " + unshare + "\"$@\" 2>&1", "container"));
         command.addAll(List.of("sh", "-c", script, "init"));
-        command.addAll(javaCommand(List.of()));
-        return start(command);
+        return start(javaCommand(List.of()).wrappedIn(command));
     }
 
     @ParameterizedTest
@@ -357,7 +340,7 @@ class LastWillTest {
     }
 
     private Process program(LastWill will, String last) throws IOException {
-        Process program = start(List.of(
+        Process program = start(ProcessCommand.of(
                 BASH,
                 "-c",
                 "exec 4> >(exec " + BASH + " -c \"$1\" witness); echo $!; printf '%s' \"$2\" >&4; read -r line; "

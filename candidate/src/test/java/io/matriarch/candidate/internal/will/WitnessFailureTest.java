@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.will;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -7,7 +8,6 @@ import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Leadership;
-import io.matriarch.candidate.Polling;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
 import java.nio.file.Path;
@@ -119,7 +119,7 @@ class WitnessFailureTest {
     }
 
     private void awaitNothingLeft() throws Exception {
-        Polling.until(() -> hangingThreads.get() == 0 && witnesses.stream().allMatch(witness -> witness.isClosed));
+        await().until(() -> hangingThreads.get() == 0 && witnesses.stream().allMatch(witness -> witness.isClosed));
     }
 
     @ParameterizedTest
@@ -127,10 +127,10 @@ class WitnessFailureTest {
     void callbackThatThrows_isReportedAndRetried(String callback) throws Exception {
         try (ElectionSession session = session(callback, WitnessFailureTest::throwError)) {
             lead(session);
-            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("broken callback")));
+            await().untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("broken callback")));
             assertThat(session.hasLastWill()).isFalse();
             faultyCallback = "";
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
         }
         awaitNothingLeft();
     }
@@ -141,7 +141,7 @@ class WitnessFailureTest {
                 .onWarning(warnings::add)
                 .witness(() -> null)
                 .start()) {
-            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("null")));
+            await().untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains("null")));
             assertThat(session.hasLastWill()).isFalse();
         }
     }
@@ -150,9 +150,9 @@ class WitnessFailureTest {
     @ValueSource(strings = {"close", "listener"})
     void witnessThatFails_isReplaced_althoughACallbackThrows(String callback) throws Exception {
         try (ElectionSession session = session(callback, WitnessFailureTest::throwError)) {
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
             witnesses.get(0).gone.completeExceptionally(new IllegalStateException("crashed"));
-            Polling.untilAsserted(() -> assertThat(reports).containsExactly(true, false, true));
+            await().untilAsserted(() -> assertThat(reports).containsExactly(true, false, true));
         }
         awaitNothingLeft();
     }
@@ -166,9 +166,9 @@ class WitnessFailureTest {
             assertThat(session.hasLastWill()).isEqualTo(callback.equals("listener"));
         }
         if (callback.equals("listener")) {
-            Polling.until(() -> reports.size() == 2);
+            await().until(() -> reports.size() == 2);
         }
-        Polling.until(() -> !witnesses.isEmpty());
+        await().until(() -> !witnesses.isEmpty());
         awaitNothingLeft();
     }
 
@@ -176,12 +176,12 @@ class WitnessFailureTest {
     void closeThatHangs_doesNotDelayTheReport() throws Exception {
         CompletableFuture<Void> released = new CompletableFuture<>();
         try (ElectionSession session = session("close", released::join)) {
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
             witnesses.get(0).gone.complete(null);
-            Polling.until(() -> witnesses.get(0).isClosed);
+            await().until(() -> witnesses.get(0).isClosed);
             assertThat(session.hasLastWill()).isFalse();
             released.complete(null);
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
         }
     }
 

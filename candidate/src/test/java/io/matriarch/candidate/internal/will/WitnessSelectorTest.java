@@ -1,11 +1,11 @@
 package io.matriarch.candidate.internal.will;
 
+import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.ElectionSession;
-import io.matriarch.candidate.Polling;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
 import java.io.BufferedReader;
@@ -98,7 +98,7 @@ class WitnessSelectorTest {
     void staleSocket_isReported() throws Exception {
         listen().close();
         try (ElectionSession session = builder().start()) {
-            Polling.untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains(socket.toString())));
+            await().untilAsserted(() -> assertThat(warnings).anyMatch(text -> text.contains(socket.toString())));
             assertThat(session.hasLastWill()).isFalse();
         }
     }
@@ -107,12 +107,12 @@ class WitnessSelectorTest {
     void staleSocket_fallsBackToTheOwnWitness_untilTheServiceReturns() throws Exception {
         listen().close();
         try (ElectionSession session = builder().ownWitness().start()) {
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
             assertThat(shells()).hasSize(1);
             try (ServerSocketChannel service = listen();
                     SocketChannel client = service.accept()) {
                 respond(client, "will");
-                Polling.until(() -> shells().isEmpty());
+                await().until(() -> shells().isEmpty());
                 assertThat(reports).containsExactly(true);
             }
         }
@@ -124,7 +124,7 @@ class WitnessSelectorTest {
                 ElectionSession session = builder().ownWitness().start();
                 SocketChannel client = service.accept()) {
             respond(client, "too many wills");
-            Polling.until(session::hasLastWill);
+            await().until(session::hasLastWill);
             assertThat(shells()).hasSize(1);
         }
     }
@@ -147,10 +147,10 @@ class WitnessSelectorTest {
         for (int i = 0; i < 10; i++) {
             try (ElectionSession session = builder().ownWitness().start()) {
                 if (i % 2 == 0) {
-                    Polling.until(session::hasLastWill);
+                    await().until(session::hasLastWill);
                 }
             }
         }
-        Polling.until(() -> shells().isEmpty());
+        await().until(() -> shells().isEmpty());
     }
 }
