@@ -1,5 +1,6 @@
 package io.matriarch.testkit.network;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,9 +39,7 @@ class RelayedConnectionTest {
 
                 // What the far side still writes shows the relay that nobody is there.
                 assertThat(isResetWhileWriting(far)).isTrue();
-                while (link.connections() > 0) {
-                    Thread.onSpinWait();
-                }
+                await().until(() -> link.connections() == 0);
             }
         }
     }
