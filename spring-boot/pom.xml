@@ -46,7 +46,6 @@
       <version>${spring-boot.former}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
     <!-- The migration guide is tested side by side with ShedLock. -->
     <dependency>

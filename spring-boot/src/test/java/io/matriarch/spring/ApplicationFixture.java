@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.harness.await.Await;
 import io.matriarch.testkit.TestEnsemble;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,7 +25,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.ZooKeeper;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,11 +116,7 @@ abstract class ApplicationFixture {
     }
 
     static void eventually(Runnable assertion) {
-        Awaitility.await()
-                .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(10))
-                .dontCatchUncaughtExceptions()
-                .untilAsserted(assertion::run);
+        Await.await().atMost(TIMEOUT).untilAsserted(assertion::run);
     }
 
     <T extends AutoCloseable> T closeLater(T resource) {

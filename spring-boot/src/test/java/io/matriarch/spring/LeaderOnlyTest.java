@@ -164,6 +164,7 @@ class LeaderOnlyTest extends ApplicationFixture {
         guarded.run(() -> {
             guarded.run(() -> {
                 candidacy.resign();
+                // Await would fail on the interrupt that this thread is about to receive.
                 while (!journal.entries().contains("SteppedDown")) {
                     Thread.onSpinWait();
                 }

@@ -3,10 +3,8 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.CandidacyEvent;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.io.TempDir;
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.CommandLineRunner;
@@ -53,29 +51,9 @@ class SystemExitTest extends ApplicationFixture {
 
     @ParameterizedTest
     @ValueSource(classes = {InRunner.class, InJob.class, InListener.class})
-    void exit_doesNotWaitForTheShutdownTimeout(Class<?> bean, @TempDir Path directory) throws Exception {
-        Path log = directory.resolve("log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        bean.getName(),
-                        "--logging.level.io.matriarch.spring=warn",
-                        "--matriarch.candidate.servers=" + ensemble.connectString(),
-                        "--matriarch.candidate.path=" + path,
-                        "--matriarch.candidate.own-witness=false",
-                        "--matriarch.candidate.shutdown-timeout=1h")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        closeLater(process::destroyForcibly);
-        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                .as("exited")
-                .isTrue();
-        assertThat(Files.readString(log)).doesNotContain("interrupt");
-        assertThat(process.exitValue()).isEqualTo(EXIT_CODE);
+    void exit_doesNotWaitForTheShutdownTimeout(Class<?> bean) {
+        ProcessResult result = ProcessCommand.java(Main.class, "-Xmx128m").arguments(bean.getName(), "--logging.level.io.matriarch.spring=warn", "--matriarch.candidate.servers=" + ensemble.connectString(), "--matriarch.candidate.path=" + path, "--matriarch.candidate.own-witness=false", "--matriarch.candidate.shutdown-timeout=1h").run(TIMEOUT);
+        assertThat(result.output()).doesNotContain("interrupt");
+        assertThat(result.exitCode()).isEqualTo(EXIT_CODE);
     }
 }
