@@ -1,5 +1,6 @@
 package io.matriarch.console;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,16 +29,10 @@ class ConsoleDiscoveryTest {
             assertThat(console.get("znode?path=/").has("error")).isFalse();
 
             ensemble.kill(1);
-            JsonNode overview;
-            do {
-                overview = console.get("overview");
-            } while (overview.at("/servers/0/failure").isNull());
+            JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure").isNull());
             assertThat(overview.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
             assertThat(overview.at("/servers/1/failure").isNull()).isTrue();
-            JsonNode root;
-            do {
-                root = console.get("znode?path=/"); // fails until the session has moved
-            } while (root.has("error"));
+            await("the session has moved").until(() -> console.get("znode?path=/"), root -> !root.has("error"));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.console;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -314,9 +316,7 @@ class ServerConsoleTest {
             String last = listener.next();
             assertThat(last).contains("/a/before");
             own.pause();
-            while (!send("GET", "znode?path=/a").body().contains("CONNECTIONLOSS")) {
-                // The console's own session has not given the server up yet.
-            }
+            await("the console's own session gives the server up").atMost(Duration.ofMinutes(3)).until(() -> send("GET", "znode?path=/a").body().contains("CONNECTIONLOSS"));
             for (String name : List.of("/a/1", "/a/2", "/a/3")) {
                 create(name);
             }
