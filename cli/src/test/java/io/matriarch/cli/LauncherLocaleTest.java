@@ -3,13 +3,14 @@ package io.matriarch.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -106,8 +107,7 @@ class LauncherLocaleTest {
     /** The command ends with status 7 when it has been signaled and its orphan has been reaped. */
     @Test
     void electAsPidOne_reapsOrphans_forwardsSignalsAndInput_andHasALastWill() throws Exception {
-        assumeTrue(
-                new ProcessBuilder("/bin/sh", "-c", UNSHARE + "true").start().waitFor() == 0, "needs PID namespaces");
+        assumeTrue(ProcessCommand.shell(UNSHARE + "true").succeeds(), "needs PID namespaces");
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
             String output = run(7, """
                     echo input | %s sh bin/installation elect --servers %s -- sh -c '
@@ -123,8 +123,7 @@ class LauncherLocaleTest {
     /** The launcher calls readlink long before it starts the JVM. */
     @Test
     void electAsPidOne_stopsOnASignalBeforeItsJvmStarts() throws Exception {
-        assumeTrue(
-                new ProcessBuilder("/bin/sh", "-c", UNSHARE + "true").start().waitFor() == 0, "needs PID namespaces");
+        assumeTrue(ProcessCommand.shell(UNSHARE + "true").succeeds(), "needs PID namespaces");
         run(143, """
                 mkdir tools
                 echo "kill -TERM 1; exec $(command -v readlink) \\"\\$@\\"" > tools/readlink
@@ -162,24 +161,10 @@ class LauncherLocaleTest {
                 .toList();
     }
 
-    private String run(int exitCode, String script) throws IOException, InterruptedException {
+    private String run(int exitCode, String script) throws IOException {
         Files.writeString(directory.resolve("script"), script);
-        Path output = directory.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("sh", "script")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
-        try {
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-        String text = Files.readString(output);
-        assertThat(process.exitValue()).as("%s", text).isEqualTo(exitCode);
-        return text;
+        ProcessResult result = ProcessCommand.of("sh", "script").in(directory).withoutEnv(name -> !name.equals("PATH")).withJavaHome().outputTo(directory.resolve("output")).run();
+        assertThat(result.exitCode()).as("%s", result.output()).isEqualTo(exitCode);
+        return result.output();
     }
 }

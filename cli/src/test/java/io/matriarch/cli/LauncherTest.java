@@ -3,19 +3,20 @@ package io.matriarch.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/matriarch} in a directory that looks built, with a program in the JVM's place that records its arguments. */
 class LauncherTest {
-    private static final int BOUND_SECONDS = 30;
+    private static final Duration BOUND = Duration.ofSeconds(30);
 
     /** Writes the archive of classes that it is asked for, as the JVM does, and its arguments. */
     private static final String RECORDER = """
@@ -283,17 +284,8 @@ class LauncherTest {
                 "networkaddress.cache.ttl=20\nnetworkaddress.cache.negative.ttl=5\n");
         environment.put(variable, value);
         List<String> words = run(jdk, "", command);
-        List<String> probe = new ArrayList<>(words.subList(0, words.indexOf("-cp")));
-        probe.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        probe.add("--add-exports=java.base/sun.net=ALL-UNNAMED");
-        probe.addAll(
-                List.of("-cp", Path.of("target/test-classes").toAbsolutePath().toString()));
-        probe.add(DnsCacheProbe.class.getName());
-        ProcessBuilder builder = new ProcessBuilder(probe).directory(directory.toFile());
-        builder.environment().putAll(environment);
-        Process process = builder.start();
-        assertThat(process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.getInputStream()).hasContent(seconds);
+        ProcessResult probe = ProcessCommand.of(ProcessCommand.JAVA).arguments(words.subList(0, words.indexOf("-cp"))).arguments("--add-exports=java.base/sun.net=ALL-UNNAMED", "-cp").arguments(Path.of("target/test-classes").toAbsolutePath().toString(), DnsCacheProbe.class.getName()).in(directory).env(environment).separateErrors().run(BOUND);
+        assertThat(probe.lines()).containsExactly(seconds);
     }
 
     @Test
@@ -317,21 +309,8 @@ class LauncherTest {
     }
 
     /** Runs it to its end; answers its exit code. */
-    private int start(Path javaHome, String jvmFlags, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(launcher.toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", javaHome.toString());
-        builder.environment().put("JVMFLAGS", jvmFlags);
-        builder.environment().putAll(environment);
-        builder.directory(directory.toFile());
-        builder.environment().remove("MATRIARCH_BUILD");
-        builder.environment().put("RECORD", directory.resolve("record").toString());
-        builder.environment().put("PATH", directory.resolve("tools") + ":" + System.getenv("PATH"));
-        builder.redirectOutput(directory.resolve("output").toFile());
-        Process process = builder.start();
-        assertThat(process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
-        return process.exitValue();
+    private int start(Path javaHome, String jvmFlags, String... arguments) {
+        return ProcessCommand.of(launcher.toString()).arguments(arguments).in(directory).env("JAVA_HOME", javaHome.toString()).env("JVMFLAGS", jvmFlags).env(environment).withoutEnv("MATRIARCH_BUILD"::equals).env("RECORD", directory.resolve("record").toString()).firstOnPath(directory.resolve("tools")).outputTo(directory.resolve("output")).run(BOUND).exitCode();
     }
 
     private String output() {

@@ -1,7 +1,9 @@
 package io.matriarch.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.matriarch.harness.await.Await;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import java.io.PrintWriter;
@@ -11,7 +13,6 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 
 /** One run of the backup command on its own thread. */
@@ -54,13 +55,7 @@ final class BackupRun implements AutoCloseable {
 
     /** Polls {@code condition} while the command runs. */
     void await(Callable<Boolean> condition) throws Exception {
-        long endNanos = System.nanoTime() + BOUND.toNanos();
-        while (!condition.call()) {
-            assertThat(!exit.isDone() && System.nanoTime() - endNanos < 0)
-                    .as(this::text)
-                    .isTrue();
-            LockSupport.parkNanos(20_000_000);
-        }
+        assertThatCode(() -> Await.await().atMost(BOUND).failFast("the command has exited", () -> exit.isDone() && !condition.call()).until(condition)).as(this::text).doesNotThrowAnyException();
     }
 
     @Override

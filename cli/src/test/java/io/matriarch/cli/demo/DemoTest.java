@@ -2,12 +2,16 @@ package io.matriarch.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.Start;
+import io.matriarch.harness.await.Await;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,40 +69,28 @@ class DemoTest {
     @ValueSource(strings = {"2  Candidates", "All steps passed"})
     void aSignal_leavesNothingBehind(String moment) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
-        Process demo = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.matriarch.cli.Start",
-                        "demo")
-                .redirectErrorStream(true)
-                .start();
+        ChildProcess demo = ProcessCommand.java(Start.class, "-Djava.io.tmpdir=" + temporary).arguments("demo").start();
         StringBuilder told = new StringBuilder();
-        try (BufferedReader lines = demo.inputReader()) {
+        try (BufferedReader lines = demo.reader()) {
             String line = lines.readLine();
             while (line != null) {
                 told.append(line).append('\n');
                 if (line.contains(moment)) {
                     assertThat(temporary).isNotEmptyDirectory();
-                    demo.toHandle().destroy(); // which leaves its output open
+                    demo.terminate();
                 }
                 line = lines.readLine();
             }
         }
-        assertThat(demo.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(demo.exitValue()).as("by the signal").isGreaterThan(128);
+        assertThat(demo.awaitExit(Duration.ofSeconds(30))).as("by the signal").isGreaterThan(128);
         assertThat(told.toString()).doesNotContain("FAILED", "Exception", " failed: ");
         assertThat(temporary).isEmptyDirectory();
     }
 
     private static void sabotage(Path kept) {
         try {
-            while (!Files.exists(kept.resolve("server1"))) {
-                Thread.onSpinWait();
-            }
+            // No pause, because the demo creates the second directory right after the first.
+            assertThat(Await.isTrueWithin(Duration.ofMinutes(1), Duration.ZERO, () -> Files.exists(kept.resolve("server1")))).isTrue();
             Files.writeString(kept.resolve("server2"), "in the way");
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.candidate.LastWill;
-import java.io.IOException;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ class CommandGuardTest {
             guard.take(new LastWill(1, new byte[16], 1000, servers, false));
             guard.close();
             guard.expect(UUID.randomUUID().toString());
-            Process command = new ProcessBuilder("sleep", "100").start();
+            // halt() skips the shutdown hooks, so only the guard can kill the command.
+            ChildProcess command = ProcessCommand.of("sleep", "100").start();
             guard.protect(command.pid());
             System.out.println("command " + command.pid());
             var unused = System.in.read();
@@ -42,27 +43,22 @@ class CommandGuardTest {
         }
     }
 
-    private static Process startOwner(String... launcher) throws IOException {
-        List<String> line = new ArrayList<>(List.of(launcher));
-        line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        line.addAll(List.of("-cp", System.getProperty("java.class.path"), Owner.class.getName()));
-        return new ProcessBuilder(line)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+    private static ChildProcess startOwner(String... launcher) {
+        return ProcessCommand.java(Owner.class).wrappedIn(List.of(launcher)).separateErrors().start();
     }
 
     @Test
     void guardThatRejectedTheWill_warnsOnce_andStillKillsTheCommand() throws Exception {
-        Process owner = startOwner();
+        ChildProcess owner = startOwner();
         List<String> warnings = new ArrayList<>();
-        String line = owner.inputReader().readLine();
-        for (; !line.startsWith("command "); line = owner.inputReader().readLine()) {
+        String line = owner.reader().readLine();
+        for (; !line.startsWith("command "); line = owner.reader().readLine()) {
             warnings.add(line);
         }
         ProcessHandle command = ProcessHandle.of(Long.parseLong(line.substring("command ".length())))
                 .orElseThrow();
         try {
-            owner.getOutputStream().close();
+            owner.input().close();
             assertThat(new ProcessTree(command, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
                     .as("the command was killed")
                     .isTrue();
@@ -75,11 +71,10 @@ class CommandGuardTest {
     @Test
     void ownerThatIsPidOne_isWarned() throws Exception {
         String unshare = "unshare --user --map-root-user --pid --fork --mount-proc ";
-        assumeTrue(
-                new ProcessBuilder("/bin/sh", "-c", unshare + "true").start().waitFor() == 0, "needs PID namespaces");
-        Process owner = startOwner(unshare.strip().split(" ", -1));
-        owner.getOutputStream().close();
-        assertThat(owner.inputReader().lines())
+        assumeTrue(ProcessCommand.shell(unshare + "true").succeeds(), "needs PID namespaces");
+        ChildProcess owner = startOwner(unshare.strip().split(" ", -1));
+        owner.input().close();
+        assertThat(owner.reader().lines())
                 .filteredOn(line -> line.contains("PID 1"))
                 .singleElement()
                 .asString()

@@ -1,15 +1,19 @@
 package io.matriarch.cli.elect;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -119,15 +123,7 @@ class ElectKillTest {
     }
 
     private static ProcessHandle guardOf(ProcessHandle elect) {
-        while (!Thread.currentThread().isInterrupted()) {
-            for (ProcessHandle child : elect.children().toList()) {
-                if (commandLine(child).contains("command-guard")) {
-                    return child;
-                }
-            }
-            Thread.onSpinWait();
-        }
-        throw new AssertionError("there is no guard");
+        return await("a guard").pollInterval(Duration.ofMillis(1)).until(() -> elect.children().filter(child -> commandLine(child).contains("command-guard")).findFirst(), Optional::isPresent).orElseThrow();
     }
 
     private static String commandLine(ProcessHandle process) {
@@ -167,8 +163,7 @@ class ElectKillTest {
                         + " done' & trap : TERM; trap 'exit 6' INT; echo process $$; while :; do sleep 0.1; done");
         awaitFamily(elect, 2);
         String toAllAtOnce = "kill -INT -" + elect.process().pid();
-        assertThat(new ProcessBuilder("/bin/sh", "-c", toAllAtOnce).start().waitFor())
-                .isZero();
+        ProcessCommand.shell(toAllAtOnce).run().checked();
         elect.await("^child ends$");
         assertThat(elect.status()).isEqualTo(6);
         assertNextLeadsAlone("/interrupted");

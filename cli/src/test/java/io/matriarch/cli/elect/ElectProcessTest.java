@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -188,8 +189,7 @@ class ElectProcessTest {
 
     /** Returns a health command that hangs while {@code flag} exists. It first starts an orphan and writes its ID to the FIFO. */
     private static String hangingCheck(Path flag, Path fifo) throws Exception {
-        assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
-                .isZero();
+        ProcessCommand.of("mkfifo", fifo.toString()).run().checked();
         return "test -e " + flag + " || exit 0; (sleep 100 & echo $! > " + fifo + "); sleep 100";
     }
 

@@ -1,15 +1,14 @@
 package io.matriarch.cli.elect;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.matriarch.cli.Main;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -27,7 +26,7 @@ final class RunningElect {
 
     private static final int TIMEOUT_SECONDS = 40;
 
-    private final Process process;
+    private final ChildProcess process;
     private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
 
     RunningElect(List<String> options, String script) throws IOException {
@@ -42,26 +41,14 @@ final class RunningElect {
     /** @param wrapper a command that executes its remaining arguments */
     RunningElect(List<String> wrapper, List<String> options, String script, Map<String, String> environment)
             throws IOException {
-        List<String> line = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.matriarch.cli.Main",
-                "elect"));
-        line.addAll(0, HEARING_CTRL_C);
-        line.addAll(0, wrapper);
+        ProcessCommand command = ProcessCommand.java(Main.class).arguments("elect").arguments(options).wrappedIn(HEARING_CTRL_C).wrappedIn(wrapper);
         if (Files.isExecutable(SETSID)) {
-            line.add(0, SETSID.toString());
+            command.wrappedIn(List.of(SETSID.toString()));
         }
-        line.addAll(options);
         if (!script.isEmpty()) {
-            line.addAll(List.of("--", "/bin/sh", "-c", script));
+            command.arguments("--", "/bin/sh", "-c", script);
         }
-        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        process = builder.start();
+        process = command.env(environment).start();
         Thread reader = new Thread(this::read);
         reader.setDaemon(true);
         reader.start();
@@ -69,21 +56,11 @@ final class RunningElect {
 
     private static List<String> hearingCtrlC() {
         List<String> env = List.of("/usr/bin/env", "--default-signal=INT,HUP");
-        try {
-            List<String> trial = new ArrayList<>(env);
-            trial.add("true");
-            return new ProcessBuilder(trial).start().waitFor() == 0 ? env : List.of();
-        } catch (IOException e) {
-            return List.of();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
-        }
+        return ProcessCommand.of(env).arguments("true").succeeds() ? env : List.of();
     }
 
     private void read() {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+        try (BufferedReader lines = process.reader()) {
             lines.lines().forEach(said::add);
         } catch (IOException | UncheckedIOException e) {
             // It was ended.
@@ -92,14 +69,11 @@ final class RunningElect {
 
     /** Its handle: the process itself closes the streams when it is ended. */
     ProcessHandle process() {
-        return process.toHandle();
+        return process.process().toHandle();
     }
 
-    void signal(String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -s " + name + " " + process.pid())
-                        .start()
-                        .waitFor())
-                .isZero();
+    void signal(String name) {
+        ProcessCommand.shell("kill -s " + name + " " + process.pid()).run().checked();
     }
 
     /** The next line in which the pattern is found. */
@@ -119,16 +93,12 @@ final class RunningElect {
         return said.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    int status() throws InterruptedException {
-        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .as("it has ended")
-                .isTrue();
-        return process.exitValue();
+    int status() {
+        return process.awaitExit(Duration.ofSeconds(TIMEOUT_SECONDS));
     }
 
     /** For the end of a test: leaves nothing behind. */
     void kill() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        process.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.ensemble;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.request.ZnodeConfig;
@@ -71,22 +72,16 @@ class KeeperStatusTest {
 
     /** Sends the request until it succeeds, because an election can close the connection. */
     private static void write(TestServer server, Request request) {
-        while (true) {
-            try (RawConnection client =
-                    new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.clientPort()))) {
-                if (client.openSession(30_000) != null) {
-                    client.send(request);
-                    assertThat(Reply.decode(request.opcode(), Bytes.wrap(client.read()))
-                                    .err())
-                            .isZero();
-                    return;
+        await().atMost(Duration.ofSeconds(120)).ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+            try (RawConnection client = new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.clientPort()))) {
+                if (client.openSession(30_000) == null) {
+                    return false;
                 }
-            } catch (IOException closed) {
-                assertThat(Thread.currentThread().isInterrupted())
-                        .as("%s", closed)
-                        .isFalse();
+                client.send(request);
+                assertThat(Reply.decode(request.opcode(), Bytes.wrap(client.read())).err()).isZero();
+                return true;
             }
-        }
+        });
     }
 
     private static String status(TestEnsemble ensemble) {

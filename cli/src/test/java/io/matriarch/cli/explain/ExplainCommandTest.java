@@ -1,5 +1,6 @@
 package io.matriarch.cli.explain;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.testkit.TestEnsemble;
@@ -9,7 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,12 +63,11 @@ class ExplainCommandTest {
                     .map(server -> server.dataDir().toString())
                     .collect(Collectors.joining(","));
             // Journals are written a little after what they tell.
-            long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            int status;
-            do {
+            Callable<Integer> list = () -> {
                 out.getBuffer().setLength(0);
-                status = explain("--data-dir", dirs, "--list");
-            } while (!out.toString().contains(" became the leader at ") && System.nanoTime() < giveUpNanos);
+                return explain("--data-dir", dirs, "--list");
+            };
+            int status = await().atMost(Duration.ofSeconds(30)).until(list, exitCode -> out.toString().contains(" became the leader at "));
             assertThat(status).isZero();
         }
         assertThat(out.toString()).startsWith("Epoch 1: server ").contains(" became the leader at ");

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.Main;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -58,21 +61,9 @@ class LargeHistoryTest {
     private Path run(String heap, String root) throws Exception {
         Path output = directory.resolve("output");
         long beginNanos = System.nanoTime();
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        heap,
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "history",
-                        root,
-                        "--from",
-                        directory.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        assertThat(process.waitFor()).isZero();
+        try (ChildProcess history = ProcessCommand.java(Main.class, heap, "-XX:TieredStopAtLevel=4").arguments("history", root, "--from", directory.toString()).outputTo(output).start()) {
+            assertThat(history.awaitExit(Duration.ofMinutes(30))).isZero();
+        }
         System.out.printf(
                 "history %s, %d transactions, %s: %d ms%n",
                 root, SIZE, heap, (System.nanoTime() - beginNanos) / 1_000_000);

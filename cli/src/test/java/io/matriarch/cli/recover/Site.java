@@ -1,9 +1,8 @@
 package io.matriarch.cli.recover;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.harness.await.Await;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
@@ -18,9 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -32,7 +30,6 @@ import picocli.CommandLine;
 /** In-process servers that are configured by files, as an operator's are. */
 final class Site implements AutoCloseable {
     private static final Duration BOUND = Duration.ofSeconds(60);
-    private static final long POLL_NANOS = 20_000_000;
 
     private final Path directory;
     private final Map<Integer, Integer> clientPorts = new TreeMap<>();
@@ -118,12 +115,8 @@ final class Site implements AutoCloseable {
         return running.get(sid).status();
     }
 
-    static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + BOUND.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+    static void await(Callable<Boolean> condition) {
+        Await.await().atMost(BOUND).until(condition);
     }
 
     /** Moves a server's data away, as if its disk had been replaced. */

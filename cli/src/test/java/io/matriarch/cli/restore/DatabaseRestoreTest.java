@@ -7,6 +7,7 @@ import static io.matriarch.cli.restore.Restores.put;
 import static io.matriarch.cli.restore.Restores.restore;
 import static io.matriarch.cli.restore.Restores.set;
 import static io.matriarch.cli.restore.Restores.superuser;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.backup.archive.Archive;
@@ -17,6 +18,7 @@ import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
@@ -38,7 +40,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.CreateMode;
@@ -213,8 +214,8 @@ class DatabaseRestoreTest {
     void online_intoANewEnsemble_raisesTheEpoch_andSurvivesALostResponse() throws Exception {
         try (MatriarchServer server =
                         Restores.server(directory.resolve("new"), "admin.rateLimiterIntervalInMS=100000");
-                Relay relay = Relay.toAdminPort(server.adminPort(), text -> text.contains("\"last_zxid\""))) {
-            assertThat(online(source, point, address(server), "http://" + relay.address(), "--yes")
+                TcpProxy proxy = RestoreFaults.onAdminResponse(server.adminPort(), text -> text.contains("\"last_zxid\""))) {
+            assertThat(online(source, point, address(server), "http://" + proxy.connectString(), "--yes")
                             .succeeded()
                             .text())
                     .contains("did not confirm");
@@ -232,7 +233,7 @@ class DatabaseRestoreTest {
                 Integer.getInteger("matriarch.restore.step", Restores.random().nextInt(responses.size())));
         CompletableFuture<Process> process = new CompletableFuture<>();
         try (MatriarchServer server = Restores.server(directory.resolve("new"));
-                Relay relay = Relay.toAdminPort(
+                TcpProxy proxy = RestoreFaults.onAdminResponse(
                         server.adminPort(),
                         text -> text.contains(fatal)
                                 && !process.join()
@@ -254,10 +255,10 @@ class DatabaseRestoreTest {
                     "--yes");
             process.complete(Restores.start(
                     directory.resolve("output"),
-                    List.of("-XX:TieredStopAtLevel=1"),
+                    List.of(),
                     args,
                     "--admin",
-                    "http://" + relay.address()));
+                    "http://" + proxy.connectString()));
             assertThat(process.join().waitFor()).as(fatal).isNotIn(0, 1, 2);
             try (ZooKeeper client = superuser(address(server))) {
                 assertThat(client.exists("/app", false) != null).as(fatal).isEqualTo(fatal.contains("last_zxid"));
@@ -389,11 +390,8 @@ class DatabaseRestoreTest {
         Path staged = target.resolve("restore.tmp/version-2");
         List<Object> args = List.of("--from", source, "--at", point, "--data-dir", target, "--epoch", 8, "--yes");
         int files = Restores.random().nextInt(4);
-        Process process = Restores.start(directory.resolve("output"), List.of("-XX:TieredStopAtLevel=1"), args);
-        while (!process.waitFor(1, TimeUnit.MILLISECONDS)
-                && Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length <= files) {
-            // Poll until the chosen number of files exists.
-        }
+        Process process = Restores.start(directory.resolve("output"), List.of(), args);
+        await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(1)).until(() -> !process.isAlive() || Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length > files);
         process.destroyForcibly().waitFor();
 
         if (!Files.exists(target.resolve("version-2"))) {

@@ -8,6 +8,7 @@ import static io.matriarch.cli.restore.Restores.restore;
 import static io.matriarch.cli.restore.Restores.run;
 import static io.matriarch.cli.restore.Restores.set;
 import static io.matriarch.cli.restore.Restores.superuser;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.history.HistoryCommand;
@@ -19,8 +20,8 @@ import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -197,7 +198,7 @@ class EnsembleMistakesTest {
             owner.create("/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             Process mistake = Restores.start(
                     output,
-                    List.of("-XX:TieredStopAtLevel=1"),
+                    List.of(),
                     "--from",
                     directory.resolve("data"),
                     "--at",
@@ -206,18 +207,12 @@ class EnsembleMistakesTest {
                     "--save-dir",
                     directory,
                     "--yes");
-            while (!mistake.waitFor(20, TimeUnit.MILLISECONDS)
-                    && !Files.readString(output).contains("--end-wait --servers")) {
-                // Poll until the wait has begun.
-            }
+            await().atMost(Duration.ofSeconds(180)).until(() -> !mistake.isAlive() || Files.readString(output).contains("--end-wait --servers"));
             mistake.destroyForcibly().waitFor();
 
             List<List<String>> commands = printed("restore", Files.readString(output));
-            Process undo = Restores.start(output, List.of("-XX:TieredStopAtLevel=1"), commands.get(0));
-            while (!undo.waitFor(20, TimeUnit.MILLISECONDS)
-                    && !Files.readString(output).contains("continues after that wait")) {
-                // Poll until the undo has met the wait.
-            }
+            Process undo = Restores.start(output, List.of(), commands.get(0));
+            await().atMost(Duration.ofSeconds(180)).until(() -> !undo.isAlive() || Files.readString(output).contains("continues after that wait"));
             restore(commands.get(1)).succeeded();
             assertThat(undo.waitFor()).as(Files.readString(output)).isZero();
             assertThat(output).content().contains("continues after that wait").doesNotContain("no transaction logs");

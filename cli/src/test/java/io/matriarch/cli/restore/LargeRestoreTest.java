@@ -34,7 +34,7 @@ class LargeRestoreTest {
             long began = System.nanoTime();
             Process process = Restores.start(
                     log,
-                    List.of(heap),
+                    List.of(heap, "-XX:+UseG1GC", "-XX:TieredStopAtLevel=4"),
                     "--from",
                     source,
                     "--at",

@@ -3,6 +3,7 @@ package io.matriarch.cli.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.shell.ShellCommand;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Zxid;
@@ -88,18 +89,8 @@ final class Restores {
     }
 
     /** Starts the command in a new JVM. */
-    static Process start(Path log, List<String> jvmOptions, Object... args) throws IOException {
-        List<String> command = words(
-                Path.of(System.getProperty("java.home"), "bin", "java"),
-                jvmOptions,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Restores.class.getName(),
-                Arrays.asList(args));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+    static Process start(Path log, List<String> jvmOptions, Object... args) {
+        return ProcessCommand.java(Restores.class, jvmOptions.toArray(String[]::new)).arguments(words(args)).outputTo(log).start().process();
     }
 
     public static void main(String[] args) {

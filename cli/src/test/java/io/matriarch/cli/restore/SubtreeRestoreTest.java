@@ -15,6 +15,7 @@ import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -213,10 +215,11 @@ class SubtreeRestoreTest {
     void lostReply_isNotAFailure(int lostWrite) throws Exception {
         Map<String, String> saved = new TreeMap<>();
         Zxid point = lockedSubtree(saved);
-        try (Relay relay = Relay.toClientPort(server.clientPort(), index -> index == lostWrite)) {
-            restoreVia(relay.address(), point, "--path", "/app", "--yes", auth(directory, "any:one"))
+        AtomicInteger writes = new AtomicInteger();
+        try (ClientProxy proxy = RestoreFaults.onWrite(server.clientPort(), index -> writes.getAndIncrement() == lostWrite)) {
+            restoreVia(proxy.connectString(), point, "--path", "/app", "--yes", auth(directory, "any:one"))
                     .succeeded();
-            assertThat(relay.writes()).isGreaterThan(lostWrite);
+            assertThat(writes.get()).isGreaterThan(lostWrite);
         }
         assertThat(dump(client, "/app")).isEqualTo(saved);
     }
@@ -231,12 +234,12 @@ class SubtreeRestoreTest {
         Collections.shuffle(writes, Restores.random());
         for (int fatal : writes.subList(0, Integer.getInteger("matriarch.restore.kills", 1))) {
             CompletableFuture<Process> process = new CompletableFuture<>();
-            try (Relay relay = Relay.toClientPort(
+            try (ClientProxy proxy = RestoreFaults.onWrite(
                     server.clientPort(),
                     index -> index == fatal && process.join().destroyForcibly().waitFor() != 0)) {
                 process.complete(Restores.start(
                         directory.resolve("output"),
-                        List.of("-XX:TieredStopAtLevel=1"),
+                        List.of(),
                         "--from",
                         data,
                         "--at",
@@ -244,7 +247,7 @@ class SubtreeRestoreTest {
                         "--path",
                         "/app",
                         "--servers",
-                        relay.address(),
+                        proxy.connectString(),
                         "--yes",
                         auth));
                 assertThat(process.join().waitFor())
@@ -267,7 +270,7 @@ class SubtreeRestoreTest {
         for (String name : List.of("", "/written", "/replaced", "/quiet", "/extra")) {
             put(client, "/app" + name, "new");
         }
-        try (Relay relay = Relay.toClientPort(server.clientPort(), index -> {
+        try (ClientProxy proxy = RestoreFaults.onWrite(server.clientPort(), index -> {
             if (index == 0) {
                 client.delete("/app/replaced", -1);
                 put(client, "/app/replaced", "concurrent");
@@ -277,7 +280,7 @@ class SubtreeRestoreTest {
             }
             return false;
         })) {
-            restoreVia(relay.address(), point, "--path", "/app", "--overwrite", "--delete-extra", "--yes")
+            restoreVia(proxy.connectString(), point, "--path", "/app", "--overwrite", "--delete-extra", "--yes")
                     .failedWith("/app/created: ", "/app/written: ", "/app/replaced: ", "/app/extra: ");
         }
         for (String name : List.of("/created", "/written", "/replaced", "/extra")) {

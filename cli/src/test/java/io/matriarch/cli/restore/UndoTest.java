@@ -17,6 +17,7 @@ import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.Znode;
+import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.wire.Zxid;
 import java.nio.charset.StandardCharsets;
@@ -516,13 +517,13 @@ class UndoTest {
         ZKUtil.deleteRecursive(operator, "/app");
         List<String> command = new ArrayList<>(onlyCommand());
         CompletableFuture<Process> process = new CompletableFuture<>();
-        try (Relay relay = Relay.toClientPort(server.clientPort(), write -> {
+        try (ClientProxy proxy = RestoreFaults.onWrite(server.clientPort(), write -> {
             process.join().toHandle().destroy();
             return process.join().waitFor() != 0;
         })) {
-            command.set(command.indexOf(address(server)), relay.address());
+            command.set(command.indexOf(address(server)), proxy.connectString());
             process.complete(
-                    Restores.start(directory.resolve("output"), List.of("-XX:TieredStopAtLevel=1"), command, "--yes"));
+                    Restores.start(directory.resolve("output"), List.of(), command, "--yes"));
             process.join().waitFor();
         }
         assertThat(directory.resolve("output")).content().contains("interrupted", "/app may be restored", "again");

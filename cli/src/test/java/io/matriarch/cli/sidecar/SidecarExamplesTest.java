@@ -3,18 +3,19 @@ package io.matriarch.cli.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.matriarch.cli.Main;
+import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.testkit.TestEnsemble;
-import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
@@ -36,24 +37,22 @@ class SidecarExamplesTest {
     @TempDir
     Path directory;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
 
     @AfterEach
     void killAll() {
-        processes.forEach(Process::destroyForcibly);
+        processes.forEach(ChildProcess::close);
     }
 
-    private Process start(ProcessBuilder builder) throws IOException {
-        processes.add(builder.redirectErrorStream(true).start());
+    private ChildProcess start(ProcessCommand command) {
+        processes.add(command.start());
         return processes.get(processes.size() - 1);
     }
 
-    private void run(String... command) throws Exception {
-        Path output = directory.resolve("output");
-        int status = start(new ProcessBuilder(command).redirectOutput(output.toFile()))
-                .waitFor();
-        assumeTrue(status != MISSING_TOOL, Files.readString(output));
-        assertThat(status).as(Files.readString(output)).isZero();
+    private static void run(String... command) {
+        ProcessResult result = ProcessCommand.of(command).run(Duration.ofMinutes(5));
+        assumeTrue(result.exitCode() != MISSING_TOOL, result.output());
+        result.checked();
     }
 
     @ParameterizedTest
@@ -87,16 +86,16 @@ class SidecarExamplesTest {
         }
         command.addAll(List.of(directory.resolve("socket").toString(), "/billing"));
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
-            Process sidecar = sidecar(ensemble);
-            Process first = start(new ProcessBuilder(command));
+            ChildProcess sidecar = sidecar(ensemble);
+            ChildProcess first = start(ProcessCommand.of(command));
             long firstToken = awaitToken(first);
-            Process second = start(new ProcessBuilder(command));
-            first.destroyForcibly();
+            ChildProcess second = start(ProcessCommand.of(command));
+            first.kill();
             long secondToken = awaitToken(second);
             assertThat(secondToken).isGreaterThan(firstToken);
 
-            sidecar.destroyForcibly().waitFor();
-            await(second, "not leading");
+            sidecar.kill().awaitExit();
+            second.awaitLine("not leading");
             sidecar(ensemble);
             assertThat(awaitToken(second)).isGreaterThan(secondToken);
         }
@@ -109,47 +108,28 @@ class SidecarExamplesTest {
             List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.CREATE | Perms.READ, Ids.ANYONE_ID_UNSAFE)));
             client.create("/billing", null, acl, CreateMode.PERSISTENT);
             client.close();
-            Process sidecar = sidecar(ensemble);
+            ChildProcess sidecar = sidecar(ensemble);
             try (SocketChannel service = SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve("socket")))) {
                 service.write(StandardCharsets.US_ASCII.encode(
                         "GET /election?path=/billing HTTP/1.1\r\nHost: localhost\r\n\r\n"));
                 assertThat(new Scanner(service, StandardCharsets.UTF_8).findWithinHorizon("leading", 0))
                         .isNotNull();
             }
-            CompletableFuture.delayedExecutor(60, TimeUnit.SECONDS).execute(sidecar::destroyForcibly);
-            assertThat(await(sidecar, "NOAUTH")).contains("deleting /billing/");
+            assertThat(sidecar.awaitLine("NOAUTH")).contains("deleting /billing/");
         }
     }
 
-    private Process sidecar(TestEnsemble ensemble) throws IOException {
-        Process sidecar = start(new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.matriarch.cli.Main",
+    private ChildProcess sidecar(TestEnsemble ensemble) {
+        ChildProcess sidecar = start(ProcessCommand.java(Main.class).arguments(
                 "sidecar",
                 "--servers=" + ensemble.connectString(),
                 "--session-timeout=4s",
                 "--listen=" + directory.resolve("socket")));
-        await(sidecar, "listening on");
+        sidecar.awaitLine("listening on");
         return sidecar;
     }
 
-    private static long awaitToken(Process service) throws IOException {
-        return Long.parseLong(await(service, "leading with token").replaceAll(".* ", ""));
-    }
-
-    private static String await(Process process, String text) throws IOException {
-        StringBuilder all = new StringBuilder();
-        for (String line = process.inputReader().readLine();
-                line != null;
-                line = process.inputReader().readLine()) {
-            if (line.contains(text)) {
-                return line;
-            }
-            all.append(line).append('\n');
-        }
-        throw new AssertionError("no line with '" + text + "' in:\n" + all);
+    private static long awaitToken(ChildProcess service) {
+        return Long.parseLong(service.awaitLine("leading with token").replaceAll(".* ", ""));
     }
 }

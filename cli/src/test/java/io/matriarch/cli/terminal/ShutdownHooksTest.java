@@ -2,8 +2,7 @@ package io.matriarch.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import io.matriarch.harness.process.ProcessCommand;
 import org.junit.jupiter.api.Test;
 
 /** What a signal may meet at any moment, told by a process that ends. */
@@ -22,17 +21,6 @@ class ShutdownHooksTest {
 
     @Test
     void aProcessThatEndsTakesNoHookAndGivesNoneBack() throws Exception {
-        Process ending = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Ending.class.getName())
-                .redirectErrorStream(true)
-                .start();
-
-        assertThat(new String(ending.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo("true true false false");
+        assertThat(ProcessCommand.java(Ending.class).run().output()).isEqualTo("true true false false");
     }
 }

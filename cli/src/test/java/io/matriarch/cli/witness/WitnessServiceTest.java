@@ -9,6 +9,7 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -237,18 +238,8 @@ class WitnessServiceTest {
         }
     }
 
-    private Process candidate(Path socket) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Dmatriarch.witness=" + socket,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        KilledCandidate.class.getName(),
-                        ensemble.connectString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+    private Process candidate(Path socket) {
+        return ProcessCommand.java(KilledCandidate.class, "-Dmatriarch.witness=" + socket).arguments(ensemble.connectString()).separateErrors().start().process();
     }
 
     /** Leaves a will with the host's witness, without being told to, and waits. */
