@@ -46,7 +46,7 @@ public final class Await {
 
     /**
      * Returns whether the condition became true within the timeout. It is evaluated at least once. Tests use {@link #await()}. This method
-     * is for waits that a benchmark measures, which need a fixed interval and must not include the time to load Awaitility.
+     * is for a wait that a benchmark measures or that must win a race: its interval is fixed, and it does not load Awaitility.
      */
     public static boolean isTrueWithin(Duration bound, Duration interval, BooleanSupplier condition) {
         long deadlineNanos = System.nanoTime() + bound.toNanos();
