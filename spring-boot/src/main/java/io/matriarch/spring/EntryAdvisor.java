@@ -1,5 +1,7 @@
 package io.matriarch.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.reflect.Method;
 import java.util.Map;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -30,7 +32,7 @@ final class EntryAdvisor extends StaticMethodMatcherPointcutAdvisor {
         this.type = type;
         this.methods = methods;
         setAdvice((MethodInterceptor)
-                invocation -> methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type))
+                invocation -> requireNonNull(methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type)))
                         .enter((ProxyMethodInvocation) invocation, exposed));
     }
 

@@ -33,7 +33,7 @@ final class TreeWalk implements Iterator<Znode> {
             throw new NoSuchElementException();
         }
         next = isRecursive ? view.firstFrom(node.firstChild()) : null;
-        for (Znode at = node; next == null && at != top; at = at.parent) {
+        for (Znode at = node; next == null && at != top; at = Objects.requireNonNull(at.parent)) {
             next = view.firstFrom(at.next);
         }
         ZnodeState saved = view.savedOf(node);

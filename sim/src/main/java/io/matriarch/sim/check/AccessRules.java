@@ -122,7 +122,7 @@ public final class AccessRules {
 
     private static Acl withoutHash(Acl entry) {
         return new Acl(
-                entry.perms(), new Id(entry.id().scheme(), entry.id().id().replaceFirst(":.*", ":x")));
+                entry.perms(), new Id(entry.id().scheme(), requireNonNull(entry.id().id()).replaceFirst(":.*", ":x")));
     }
 
     private static @Nullable String pathOf(Request request) {
@@ -204,7 +204,7 @@ public final class AccessRules {
         private List<Acl> expanded(@Nullable List<Acl> given) {
             List<Acl> acl = new ArrayList<>();
             for (Acl entry : requireNonNull(given)) {
-                if (!entry.id().scheme().equals("auth")) {
+                if (!requireNonNull(entry.id().scheme()).equals("auth")) {
                     acl.add(entry);
                 } else if (identities.isEmpty()) {
                     return List.of();

@@ -1,5 +1,7 @@
 package io.matriarch.sim.world;
 
+import static java.util.Objects.requireNonNull;
+
 import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
@@ -157,7 +159,7 @@ final class FaultScenarios {
     /** Breaks a learner's connection while its clients' proposals wait for the other disks. */
     void busyReconnect() {
         when(() -> world.leader() != null, () -> {
-            SimHost leader = world.leader();
+            SimHost leader = requireNonNull(world.leader());
             SimHost learner = random.pick(othersThan(leader));
             world.tally().injected(Fault.BUSY_RECONNECT);
             if (learner.isMatriarch()) {
