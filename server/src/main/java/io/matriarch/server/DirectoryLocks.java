@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
@@ -54,6 +55,7 @@ public final class DirectoryLocks implements AutoCloseable {
     }
 
     /** Like {@link #take(Path, Path)}, but reports a volume without file locks to {@code warnings} instead of the log. */
+    @Internal
     public static DirectoryLocks take(Path dataDir, Path dataLogDir, Consumer<String> warnings) {
         return takeOn(new TolerantFileSystem(new RealFileSystem(), warnings), dataDir, dataLogDir);
     }

@@ -8,6 +8,7 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.metrics.MetricsCollector;
 import java.util.Map;
 import java.util.Optional;
@@ -172,6 +173,7 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Returns why a local caller without credentials may not run a command that ZooKeeper would run, or null if it may run all. */
+    @Internal
     public static @Nullable String whyRestricted(ServerConfig config, DataTree tree) {
         AdminCaller caller = new AdminCaller(config, "127.0.0.1", true).withAddress();
         String reason = caller.whyNotReadAll(tree);
@@ -182,6 +184,7 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Returns the size of the largest tree that {@code restore} accepts. */
+    @Internal
     public static long restoreLimitBytes(long heapBytes, long treeLimitBytes) {
         MemoryBudget budget = new MemoryBudget(heapBytes, MemoryBudget.NO_LIMIT);
         return Math.min(budget.usableBytes() - budget.minBufferBytes() / 2, treeLimitBytes) + budget.reserveBytes();

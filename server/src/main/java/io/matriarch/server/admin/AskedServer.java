@@ -7,6 +7,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.MonitoredServer;
 import io.matriarch.server.metrics.MeasuredServer;
@@ -131,16 +132,19 @@ public interface AskedServer extends MonitoredServer {
         CompletableFuture<Zxid> restore(DataTree tree);
 
         /** Like {@link #restore}, but accepts new sessions at once, although leases of the former sessions may still be valid. */
+        @Internal
         default CompletableFuture<Zxid> restoreWithoutWait(DataTree tree) {
             return restore(tree);
         }
 
         /** Restores a backup that does not fit next to the current tree. {@code reserved} has the znodes that {@code rest} lacks. */
+        @Internal
         default CompletableFuture<Zxid> restoreFromDisk(DataTree reserved, StoredZnodes rest, boolean waitsForLeases) {
             return CompletableFuture.failedFuture(new IllegalStateException("this server has no room for both trees"));
         }
 
         /** Transfers this server's leadership. The future completes with a line that starts with "done: " or "refused: ". */
+        @Internal
         default CompletableFuture<String> transferLeadership(ServerId successor) {
             return CompletableFuture.completedFuture("refused: this server cannot transfer leadership\n");
         }

@@ -3,6 +3,7 @@ package io.matriarch.server.admin;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
@@ -49,11 +50,13 @@ public interface PageServer {
     CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from);
 
     /** Returns the newest changes to {@code path} and its descendants that {@code caller} is allowed to see, up to {@code until} or now. */
+    @Internal
     default CompletableFuture<HistoryPage> history(List<Proof> caller, String path, @Nullable Zxid until) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
     }
 
     /** Returns the data that a transaction wrote to {@code path}, or null if there is no such write that {@code caller} may see. */
+    @Internal
     default CompletableFuture<@Nullable Bytes> dataAt(List<Proof> caller, String path, Zxid zxid) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this server keeps no history"));
     }

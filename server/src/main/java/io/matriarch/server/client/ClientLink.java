@@ -4,6 +4,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.load.ConnectionLoad;
 import io.matriarch.server.link.ChannelConduit;
@@ -194,6 +195,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     /** Closes the connection at once and frees its unsent output. The core receives no further events for it. */
+    @Internal
     public void abort() {
         forget();
         closeNow();
@@ -337,6 +339,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     @Override
+    @Internal
     public int readLimitBytes() {
         if (phase == Phase.CLOSING) {
             return Integer.MAX_VALUE;

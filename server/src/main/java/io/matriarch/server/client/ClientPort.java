@@ -7,6 +7,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.words.FourLetterWordHandler;
 import io.matriarch.server.internal.words.WordCaller;
@@ -535,6 +536,7 @@ public final class ClientPort {
     }
 
     /** Returns the heap use that one connection counts toward the limit of all connections. */
+    @Internal
     public static int connectionHeapBytes(boolean isSecure) {
         return ConnectedClients.heapBytesOf(isSecure);
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.internal.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ public record ConfigCheck(
      * @param systemProperties null for the properties and environment of this process
      * @param refusals receives the ID and the errors of each violated row of "Limits and refusals" in docs/compatibility.md
      */
+    @Internal
     public static ConfigCheck of(
             Path zooCfg,
             @Nullable Map<String, String> systemProperties,

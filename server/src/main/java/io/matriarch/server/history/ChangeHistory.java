@@ -1,6 +1,7 @@
 package io.matriarch.server.history;
 
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StorageOptions;
@@ -113,6 +114,7 @@ public final class ChangeHistory {
      * Returns the data that a committed transaction last wrote to {@code path}. Returns null if the log has no such write, or if the
      * znode's ACL at that time did not allow the reader to read it.
      */
+    @Internal
     public @Nullable Bytes dataAt(String path, Zxid zxid, Predicate<List<Acl>> mayRead) throws IOException {
         Position before = new Position(zxid, 0);
         Found last = part(path, before, zxid, false).found.stream()

@@ -1,5 +1,6 @@
 package io.matriarch.server.http;
 
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -122,6 +123,7 @@ public final class HttpRequest {
     }
 
     /** Returns the changing limit, in bytes, of a cache that a handler keeps between requests. Any thread may read it at any time. */
+    @Internal
     public LongSupplier cacheLimit() {
         return reservation::cacheBytes;
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.http;
 
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Descriptors;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.Transport;
@@ -53,6 +54,7 @@ public final class HttpServer {
 
     /** Makes the memory budgets follow the number of bytes that {@code available} reports. It is polled on the HTTP thread. */
     @SuppressWarnings("FutureReturnValueIgnored") // the budgets stay as they are if a poll fails
+    @Internal
     public void followMemory(Supplier<CompletableFuture<Long>> available) {
         Runnable poll = () -> available.get().thenAccept(this::limitMemory);
         transport.loop().scheduleWithFixedDelay(poll, 0, MEMORY_POLL_MILLIS, TimeUnit.MILLISECONDS);

@@ -4,6 +4,7 @@ import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.internal.Internal;
 
 /** The queue through which the ports deliver events to the core. Core thread only. */
 public interface EventQueue {
@@ -11,6 +12,7 @@ public interface EventQueue {
     void add(Event event);
 
     /** Runs {@code task} after the event loop has polled its sockets again, so that other connections are served first. */
+    @Internal
     default void nextTurn(Runnable task) {
         task.run();
     }
@@ -27,6 +29,7 @@ public interface EventQueue {
     void trace(TraceEvent event);
 
     /** The current limit of the packets that wait for peers. */
+    @Internal
     default long logTailLimitBytes() {
         return ReplicationMemory.MAX_BACKLOG_BYTES;
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.link;
 
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -48,6 +49,7 @@ public final class ReceiveBuffer {
     }
 
     /** Returns the size of the array, including unused space. */
+    @Internal
     public int capacity() {
         return array.length;
     }

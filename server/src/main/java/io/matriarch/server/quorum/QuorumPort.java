@@ -3,6 +3,7 @@ package io.matriarch.server.quorum;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Contact;
 import io.matriarch.server.link.Contacts;
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 /** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
 public final class QuorumPort {
     /** The limit on concurrent inbound connections, which is more than any ensemble has members. */
+    @Internal
     public static final int MAX_ACCEPTED = 256;
 
     /** A cap, because twice the largest jute.maxbuffer would overflow an int. */

@@ -2,6 +2,7 @@ package io.matriarch.server.tls;
 
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
@@ -66,6 +67,7 @@ public final class ClientTls {
     }
 
     /** Returns the number of concurrent handshakes whose input always fits into {@code directBytes} of direct memory. */
+    @Internal
     public static int maxHandshakes(long directBytes) {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, directBytes / HandshakeInputLimiter.ENOUGH_BYTES));
     }

@@ -1,6 +1,7 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
 import java.security.cert.X509Certificate;
@@ -84,6 +85,7 @@ public final class TlsContext {
     }
 
     /** Returns null if revocation checking is disabled. */
+    @Internal
     public @Nullable RevocationCheck revocation() {
         return current.material().revocation();
     }

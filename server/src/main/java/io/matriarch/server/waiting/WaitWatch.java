@@ -2,6 +2,7 @@ package io.matriarch.server.waiting;
 
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Contacts;
 import io.matriarch.server.link.Dialler;
@@ -103,6 +104,7 @@ public final class WaitWatch {
     }
 
     /** Returns a pointer to {@code matriarch recover} if the quorum has been lost for minutes. May be called from any thread. */
+    @Internal
     public List<String> warnings() {
         return warnings;
     }
