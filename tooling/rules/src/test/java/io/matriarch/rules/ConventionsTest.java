@@ -19,7 +19,7 @@ class ConventionsTest {
     @Test
     void classNames_useMeaningfulStandardWords() {
         // Public classes of these modules cannot be renamed.
-        List<String> frozen = Repository.lines(Path.of("src", "test", "resources", "public-api.txt"));
+        List<String> frozen = Repository.entries("public-api.txt").stream().map(entry -> entry.split(" ")[0]).toList();
         assertThat(MainClasses.ALL.stream()
                         .filter(type -> !frozen.contains(type.getName()))
                         .map(JavaClass::getSimpleName)
