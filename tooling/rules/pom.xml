@@ -14,9 +14,14 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Error Prone uses javac's internals. Assertions would only slow down the compiler and the checkers. -->
+    <!-- Huge pages exist only on Linux, and other systems ignore the option. -->
+    <test.jvm.memory>-XX:+UseSerialGC -Xms2g -Xmx2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.memory>
+    <!--
+      Error Prone uses javac's internals. Assertions would only slow down the checkers. Stack traces are short, because javac's type
+      inference throws many exceptions from deep stacks.
+    -->
     <test.jvm.options>
-      -da
+      -da -XX:MaxJavaStackTraceDepth=20
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
