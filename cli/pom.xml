@@ -125,16 +125,7 @@
       </plugin>
     </plugins>
     <resources>
-      <!-- Only this file is filtered, because shell scripts use the same syntax for their own variables. -->
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes><include>matriarch.properties</include></includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes><exclude>matriarch.properties</exclude></excludes>
-      </resource>
+      <resource><directory>src/main/resources</directory></resource>
     </resources>
   </build>
 </project>

@@ -38,6 +38,70 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!--
+              Sets source.commit ("HASH EPOCH_SECONDS" or "unknown") and source.modified for build.properties. An Ant property keeps its
+              first value. git-commit-id-maven-plugin 9 reports the wrong commit in a linked worktree.
+            -->
+            <id>identify-commit</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                <property file="archive.properties"/>
+                <condition property="source.commit" value="${archive.commit}">
+                  <matches string="${archive.commit}" pattern="^\w+ \d+$"/>
+                </condition>
+                <!-- A repository further up belongs to another project. -->
+                <available unless:set="source.commit" property="git.clone" file="../.git"/>
+                <exec if:set="git.clone" executable="git" dir=".." failifexecutionfails="false" logError="true" outputproperty="git.head">
+                  <arg line="log -1 --no-show-signature '--format=%H %ct'"/>
+                </exec>
+                <condition property="git.works"><matches string="${git.head}" pattern="^\w+ \d+$"/></condition>
+                <sequential if:set="git.works">
+                  <property name="source.commit" value="${git.head}"/>
+                  <exec executable="git" dir=".." failonerror="true" logError="true" outputproperty="git.changes">
+                    <arg line="--no-optional-locks status --porcelain --untracked-files=normal"/>
+                  </exec>
+                  <!-- Untracked entries of the top directory, such as a user's zoo.cfg, are not part of the build. -->
+                  <condition property="source.modified">
+                    <matches string="${git.changes}" pattern="^[^?]|/[^&quot;\r\n]" multiline="true"/>
+                  </condition>
+                </sequential>
+                <echo unless:set="source.commit">The commit is unknown. To record it, build from a clone with git in PATH, or from a "git archive".</echo>
+                <property name="source.commit" value="unknown"/>
+                <property name="source.modified" value="false"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!--
+              Maven recompiles every module that depends on a jar that is newer than the start of the build. Each commit changes this jar,
+              so the jar gets the time of the previous packaging unless a class has changed since then.
+            -->
+            <id>avoid-recompiling-dependents</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <uptodate property="classes.unchanged" targetfile="${project.build.directory}/packaged">
+                  <srcfiles dir="${project.build.outputDirectory}" includes="**/*.class"/>
+                </uptodate>
+                <touch if:set="classes.unchanged">
+                  <file file="${project.build.directory}/packaged"/>
+                  <mergemapper to="${project.build.directory}/${project.build.finalName}.jar"/>
+                </touch>
+                <touch file="${project.build.directory}/packaged" verbose="false"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
       <plugin>
         <!--

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests bin/release at the checked-out commit, with throwaway keys and local repositories. Builds the release twice.
+# Tests bin/release at the checked-out commit, with throwaway keys and local repositories. Builds the release and a snapshot twice each.
 # Needs Linux, Git, Maven, GnuPG, Python 3.9 and dpkg-deb. Helm also reads the chart if it is in PATH.
 set -euo pipefail
 for program in git mvn gpg gpgconf python3 dpkg-deb sha256sum; do

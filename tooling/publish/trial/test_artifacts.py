@@ -58,6 +58,10 @@ class ArtifactsTest(unittest.TestCase):
         self.assertIn(VERSION, run(home / "bin/matriarch", "--version").split())
         self.assertIn(VERSION, run(home / "bin/zkServer.sh", "version", cwd=home))
 
+    def test_tarball_reports_the_commit_as_unmodified(self):
+        commit, date = run("git", "-C", ROOT, "log", "-1", "--format=%H%n%cd", "--date=format-local:%F %R", env={"TZ": "UTC"}).splitlines()
+        self.assertIn(f"(commit {commit[:8]}, {date} UTC)", run(unpack(TARBALL) / "bin/matriarch", "version"))
+
     def test_debian_package_has_the_metadata_and_the_same_jar(self):
         package, root = signed() / f"downloads/matriarch_{VERSION}_all.deb", new_directory()
         for field, value in {"Version": "9.8.7~rc.1", "Maintainer": MAINTAINER, "Homepage": URL}.items():

@@ -2,6 +2,7 @@ package io.matriarch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.server.internal.BuildInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -112,6 +113,7 @@ class MainTest {
     void version_isTheOneOfTheBuild() {
         assertThat(run("version")).isZero();
         assertThat(out.toString()).matches("Matriarch \\d+\\.\\d+\\.\\d+\\S* on Java .*\\s*");
+        assertThat(out.toString()).contains(BuildInfo.CURRENT.commitText());
     }
 
     @ParameterizedTest

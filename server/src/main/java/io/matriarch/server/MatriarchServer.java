@@ -7,6 +7,7 @@ import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.disk.NoFsyncFileSystem;
 import io.matriarch.server.internal.disk.ParallelLoader;
 import io.matriarch.server.internal.disk.SlowFsyncReporter;
@@ -118,6 +119,7 @@ public final class MatriarchServer implements AutoCloseable {
     static MatriarchServer startOn(
             FileSystem disk, @Nullable Route route, ServerConfig config, TraceListener... listeners) {
         long began = System.nanoTime();
+        logBuild();
         config.warnings().forEach(LOG::warn);
         TlsKeys keys = checkFilesAndReadKeys(config);
         TlsMonitor certificates = new TlsMonitor(config.self(), keys);
@@ -298,6 +300,11 @@ public final class MatriarchServer implements AutoCloseable {
                 .append(", last zxid ")
                 .append(lastZxid);
         LOG.info("server {} has started in {} ms: {}", config.self(), millis, text);
+    }
+
+    /** Logs the first line of every start, including one that fails. */
+    static void logBuild() {
+        LOG.info("starting Matriarch {}", BuildInfo.CURRENT.text());
     }
 
     /** Returns the bound plaintext client port, or -1 if there is none. Useful when the configured port is 0. */

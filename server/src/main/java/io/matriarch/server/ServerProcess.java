@@ -33,6 +33,7 @@ public final class ServerProcess {
             MDC.put(LogKeys.SERVER_ID, config.self().toString());
             server = MatriarchServer.start(config);
         } catch (ConfigException e) {
+            MatriarchServer.logBuild();
             e.problems().forEach(problem -> LOG.error("{}", problem));
             int count = e.problems().size();
             LOG.error(

@@ -57,7 +57,7 @@ final class TextNarrator implements Narrator {
     }
 
     private void opened(DemoEvent.Opened e) {
-        out.println(ink(AnsiStyle.BOLD, e.version()));
+        WordWrap.of(e.version(), width).forEach(line -> out.println(ink(AnsiStyle.BOLD, line)));
         say(e.servers() + " servers elect a leader. Then " + e.candidates() + " clients (candidates) elect a leader"
                 + " among themselves.");
         say("Everything runs in one process, with TCP on 127.0.0.1 and files in " + e.directory() + ".");

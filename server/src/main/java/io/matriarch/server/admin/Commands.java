@@ -75,6 +75,7 @@ final class Commands {
                             (server, request) ->
                                     CompletableFuture.supplyAsync(ServerReports::systemProperties, BlockingWork.WRITER))
                     .forOperators(null),
+            Command.always("version", (server, request) -> done(ServerReports.version())),
             Command.ofService("voting_view", EnsembleReports::votingView),
             Command.ofService("watch_summary wchs", ClientReports::watchSummary),
             Command.ofPaths("watches wchc", "wchc", ClientReports::watches),

@@ -4,6 +4,7 @@ import io.matriarch.core.tree.DigestLog;
 import io.matriarch.server.config.Secrets;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
+import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.DataDirectories;
 import io.matriarch.server.internal.inspection.MonitoredServer;
@@ -15,6 +16,7 @@ import io.matriarch.wire.election.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +51,17 @@ final class ServerReports {
         fields.put("max_session_timeout", config.maxSessionTimeoutMillis());
         fields.put("server_id", config.isStandalone() ? 0 : config.self().value());
         fields.put("client_port_listen_backlog", config.clientPortListenBacklog());
+        return fields;
+    }
+
+    static Map<String, Object> version() {
+        BuildInfo build = BuildInfo.CURRENT;
+        Instant date = build.commitDate();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("version", build.version());
+        fields.put("commit", build.commit());
+        fields.put("commit_date", date == null ? null : date.toString());
+        fields.put("modified", build.isModified());
         return fields;
     }
 

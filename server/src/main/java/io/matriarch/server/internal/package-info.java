@@ -1,5 +1,5 @@
 /**
- * The annotation for classes that are not API. The subpackages hold the subjects that have no frozen class.
+ * The annotation for classes that are not API, and the identity of the build. The subpackages hold the subjects that have no frozen class.
  *
  * <p>May use: the JDK.
  */

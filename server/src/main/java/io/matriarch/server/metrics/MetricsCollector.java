@@ -4,6 +4,7 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
+import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,7 @@ public final class MetricsCollector implements MeasuredServer {
     private Readings complete(CoreSample core) {
         List<Family> families = new ArrayList<>(core.families);
         families.addAll(registry.families());
+        families.add(BuildMetrics.info(BuildInfo.CURRENT));
         List<Family> jvm = settings.exportsJvm() ? JvmFigures.read() : List.of();
         return new Readings(core.infoFields, families, jvm, settings.isPrometheus());
     }

@@ -28,6 +28,10 @@ final class MonitorFields {
     }
 
     void add(Family family) {
+        if (family.name().equals(BuildMetrics.INFO)) {
+            // Compat: Telegraf rejects the whole response if a key contains a date. zk_version has the same facts.
+            return;
+        }
         for (Sample sample : family.samples()) {
             if (isLabelled) {
                 PrometheusText.visit(family, sample, (name, value) -> fields.put(name, finite(value)));

@@ -1,13 +1,11 @@
 package io.matriarch.server.metrics;
 
+import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.Internal;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Objects;
 
 /** Describes this process: the server version, the JVM and the operating system. */
 @Internal
@@ -15,8 +13,7 @@ public final class ProcessInfo {
     /** Compat: the ZooKeeper release whose protocol and file formats this server implements. Tools expect three numbers. */
     private static final String COMPATIBLE_WITH = "3.9.5";
 
-    private static final String BUILD_PROPERTIES = "/io/matriarch/server/client/build.properties";
-    private static final String VERSION = readVersion();
+    private static final String VERSION = versionOf(BuildInfo.CURRENT);
 
     /** Compat: the system properties that {@code envi} reports, in ZooKeeper's order. */
     private static final List<String> PROPERTIES = List.of(
@@ -36,22 +33,19 @@ public final class ProcessInfo {
 
     private ProcessInfo() {}
 
-    /** Returns the version, for example {@code 3.9.5-matriarch-0.1.0, built on 2026-01-01 00:00 UTC}. */
+    /** Returns the version, for example {@code 3.9.5-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
     public static String version() {
         return VERSION;
     }
 
-    private static String readVersion() {
-        Properties build = new Properties();
-        try (InputStream in = ProcessInfo.class.getResourceAsStream(BUILD_PROPERTIES)) {
-            if (in != null) {
-                build.load(in);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        String time = build.getProperty("time", "an unknown day").replaceAll("T(\\d\\d:\\d\\d):\\d\\dZ", " $1 UTC");
-        return COMPATIBLE_WITH + "-matriarch-" + build.getProperty("version", "dev") + ", built on " + time;
+    /**
+     * Compat: ZooKeeper's format is {@code RELEASE-COMMIT, built on DATE}. Monitors expect only letters, digits, dots and hyphens before the
+     * only comma. Metricbeat panics without "built on", but skips a date that it cannot parse.
+     */
+    static String versionOf(BuildInfo build) {
+        return COMPATIBLE_WITH + "-matriarch-" + build.version() + "-"
+                + Objects.toString(build.commit(), BuildInfo.UNKNOWN) + (build.isModified() ? "-modified" : "")
+                + ", built on " + build.dateText();
     }
 
     /** Returns the JVM and system properties by name, without the server version and the host name. */
