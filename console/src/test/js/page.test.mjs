@@ -55,3 +55,12 @@ test('a diff that is too large to align loses no line', () => {
   assert.deepEqual(diff(lines('a'), lines('b')),
     [...lines('a').map((line) => ['removed', line]), ...lines('b').map((line) => ['added', line])]);
 });
+
+test('only a Matriarch server has a commit line', async () => {
+  const { commitLine } = await load('build.js');
+  const server = { product: 'Matriarch', commit: '1a2b3c4d'.repeat(5), commitDate: '2027-01-05T14:30:00Z', modified: false };
+  assert.equal(commitLine(server), '1a2b3c4d, 2027-01-05');
+  assert.equal(commitLine({ ...server, modified: true }), '1a2b3c4d, 2027-01-05, modified');
+  assert.equal(commitLine({ ...server, commit: null, commitDate: null }), 'commit unknown');
+  assert.equal(commitLine({ product: 'ZooKeeper' }), null);
+});

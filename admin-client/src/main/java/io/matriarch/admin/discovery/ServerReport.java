@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the client address that was queried
  * @param sid the server id, or null if it is unknown (ZooKeeper does not report it by default)
  * @param failure the reason why the query failed, or null
- * @param version the server version, or "" if the query failed
+ * @param version the version string as in {@code srvr}, or "" if the query failed
  * @param role the role, or null if the query failed or the server is standalone
  * @param isServing whether the server is serving clients
  * @param epoch the epoch that the server would vote with

@@ -175,7 +175,7 @@ public final class EnsembleWarnings {
         for (ServerReport server : ensemble.servers()) {
             if (server.failure() == null && ensemble.isVoter(server)) {
                 byVersion
-                        .computeIfAbsent(server.version(), none -> new ArrayList<>())
+                        .computeIfAbsent(server.version().split(",", 2)[0], none -> new ArrayList<>())
                         .add(server.name());
             }
         }

@@ -8,7 +8,9 @@ import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.internal.BuildInfo;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +61,7 @@ public final class StatusJson {
         if (server.failure() != null) {
             return;
         }
-        node.put("version", server.version());
-        ServerRelease release = ServerRelease.of(server.version());
-        node.put("product", release.product());
-        node.put("release", release.product() == null ? null : release.release());
+        version(node, server.version());
         node.put(
                 "role",
                 server.role() == null ? "standalone" : server.role().name().toLowerCase(Locale.ROOT));
@@ -93,6 +92,18 @@ public final class StatusJson {
             node.put("clockAheadMicros", server.aheadMicros());
             node.put("clockErrorMicros", server.errorMicros());
         }
+    }
+
+    private static void version(ObjectNode node, String version) {
+        node.put("version", version.split(",", 2)[0]);
+        ServerRelease release = ServerRelease.of(version);
+        node.put("product", release.product());
+        node.put("release", release.product() == null ? null : release.release());
+        BuildInfo build = release.build();
+        Instant date = build == null ? null : build.commitDate();
+        node.put("commit", build == null ? null : build.commit());
+        node.put("commitDate", date == null ? null : date.toString());
+        node.put("modified", build != null && build.isModified());
     }
 
     private static void forecast(ObjectNode node, FailoverForecast forecast) {

@@ -1,5 +1,6 @@
 // The Overview view: ensemble health, warnings, leader history and load.
 import { ask } from './api.js';
+import { commitLine } from './build.js';
 import { h, link, path, picture, s, table } from './dom.js';
 import { notice } from './icons.js';
 import { leadLine } from './lead.js';
@@ -33,8 +34,11 @@ function now(server, next) {
   return [roleIcon(server), roleName(server), server.sid === next && h('small', 'next leader')];
 }
 
-const version = ({ product, release, version: title }) =>
-  (product ? h('span.version', { title }, `${product} ${release.split('-')[0]}`) : '–');
+function version(server) {
+  if (!server.product) return '–';
+  const commit = commitLine(server);
+  return h('span.version', { title: server.version }, `${server.product} ${server.release}`, commit && h('small', commit));
+}
 
 export const nameOf = (server) => [h('b', server.sid ?? '?'), h('span.at', server.address)];
 

@@ -1,0 +1,51 @@
+package io.matriarch.cli.ensemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.Reports;
+import io.matriarch.admin.status.StatusJson;
+import io.matriarch.wire.election.PeerState;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks the status of an ensemble with a ZooKeeper server, a 0.1.0 snapshot and a later build. */
+class MixedBuildsTest {
+    private static final String COMMIT = "1a2b3c4d".repeat(5);
+    private static final String ZOOKEEPER = "3.9.5-" + "f".repeat(40);
+    private static final String OLD = "3.9.5-matriarch-0.1.0-SNAPSHOT";
+    private static final String NEW = "3.9.5-matriarch-0.2.0-SNAPSHOT-" + COMMIT + "-modified";
+
+    private final EnsembleReport ensemble = Reports.ensemble(
+            Reports.apache(1, PeerState.FOLLOWING, ZOOKEEPER + ", built on 2025-08-19 19:53 UTC", 1),
+            Reports.apache(2, PeerState.FOLLOWING, OLD + ", built on 2026-01-01 00:00 UTC", 1),
+            Reports.apache(3, PeerState.LEADING, NEW + ", built on 2027-01-05 14:30 UTC", 1));
+
+    @Test
+    void text_listsTheServersOfEachBuild() {
+        StringWriter out = new StringWriter();
+        new StatusText(new PrintWriter(out)).print(ensemble, null, List.of());
+        assertThat(out.toString())
+                .containsIgnoringWhitespaces(
+                        "3.9.5: server 1",
+                        "matriarch 0.1.0-SNAPSHOT: server 2",
+                        "matriarch 0.2.0-SNAPSHOT (commit 1a2b3c4d, 2027-01-05 14:30 UTC, modified): server 3");
+    }
+
+    @Test
+    void json_hasSeparateFieldsForTheCommit() throws IOException {
+        JsonNode servers = new JsonMapper()
+                .readTree(new StatusJson().of(ensemble, null, List.of()))
+                .path("servers");
+        assertThat(servers.findValuesAsText("version")).containsExactly(ZOOKEEPER, OLD, NEW);
+        assertThat(servers.findValuesAsText("release")).containsExactly("3.9.5", "0.1.0-SNAPSHOT", "0.2.0-SNAPSHOT");
+        assertThat(servers.findValuesAsText("commit")).containsExactly("null", "null", COMMIT);
+        assertThat(servers.findValuesAsText("commitDate")).containsExactly("null", "null", "2027-01-05T14:30:00Z");
+        assertThat(servers.findValuesAsText("modified")).containsExactly("false", "false", "true");
+    }
+}
