@@ -112,6 +112,36 @@ class LauncherTest {
         assertThat(directory.resolve("built")).exists();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {".git", "../main clone/.git/worktrees/checkout"})
+    void aNewCommit_makesTheBuildStale(String gitDirectory) throws IOException, InterruptedException {
+        Path checkout = directory.resolve("checkout");
+        Path logs = Files.createDirectories(checkout.resolve(gitDirectory).normalize().resolve("logs"));
+        if (!gitDirectory.equals(".git")) {
+            Files.writeString(checkout.resolve(".git"), "gitdir: " + logs.getParent() + "\n");
+        }
+        Path reflog = Files.setLastModifiedTime(Files.createFile(logs.resolve("HEAD")), FileTime.fromMillis(0));
+        run(jdk, "", "version");
+        assertThat(output()).doesNotContain("using the last build");
+
+        Files.setLastModifiedTime(reflog, FileTime.from(Instant.now().plusSeconds(60)));
+        run(jdk, "", "version");
+        assertThat(output()).contains("using the last build");
+        assertThat(start(jdk, "", "build")).isNotZero();
+        assertThat(directory.resolve("built")).exists();
+    }
+
+    @Test
+    void bench_ignoresTheJarOfAnEarlierVersion() throws IOException, InterruptedException {
+        Path target = directory.resolve("checkout/tooling/bench/target");
+        Files.createFile(Files.createDirectories(target.resolve("launcher")).resolve("stamp"));
+        Files.setLastModifiedTime(Files.createFile(target.resolve("matriarch-bench-1.jar")), FileTime.fromMillis(0));
+        Files.createFile(target.resolve("matriarch-bench-2.jar"));
+        assertThat(String.join(" ", run(jdk, "", "bench")))
+                .contains("matriarch-bench-2.jar")
+                .doesNotContain("matriarch-bench-1.jar");
+    }
+
     /** The benches name the JDK by its real path, and users by a link. */
     @Test
     void archivedClassesAreFoundByEveryNameOfTheJvm() throws IOException, InterruptedException {
