@@ -1,4 +1,4 @@
-image: matriarch:0.1.0
+image: matriarch:0.2.0
 # For a private registry, as in [{name: registry-login}].
 imagePullSecrets: []
 
