@@ -39,13 +39,13 @@ def export(parent, revision="HEAD"):
     return parent / "the source"
 
 
-def maven(source, phase, module, **environment):
+def maven(source, module, *arguments, **environment):
     options = ["-Dmatriarch.quick", "-DskipTests", "-Dmaven.test.skip=true", "-Dharness.skipZooKeeper=true"]
-    return run("mvn", phase, "-pl", module, "-am", *options, cwd=source, env=environment)
+    return run("mvn", *arguments, "-pl", module, "-am", *options, cwd=source, env=environment)
 
 
 def identity(source, **environment):
-    maven(source, "process-resources", "server", **environment)
+    maven(source, "server", "compile", "-Dmaven.main.skip", **environment)
     properties = dict(line.split("=") for line in (source / PROPERTIES).read_text().splitlines())
     return properties["commit"], properties["modified"]
 
@@ -94,21 +94,21 @@ class TarballTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.source = clone("incremental")
-        maven(cls.source, "package", "dist", TZ="America/Los_Angeles")
+        maven(cls.source, "dist", "package", TZ="America/Los_Angeles")
         cls.checksum = hashlib.sha256(tarball(cls.source).read_bytes()).hexdigest()
 
     def test_archive_in_another_time_zone_gives_the_same_bytes(self):
         source = export(new_directory())
-        maven(source, "package", "dist", TZ="Asia/Kathmandu")
+        maven(source, "dist", "package", TZ="Asia/Kathmandu")
         self.assertEqual(self.checksum, hashlib.sha256(tarball(source).read_bytes()).hexdigest())
 
     def test_dependents_are_recompiled_for_a_new_class_but_not_for_a_new_commit(self):
         commit(self.source)
-        self.assertNotIn("Compiling ", maven(self.source, "package", "dist"))
+        self.assertNotIn("Compiling ", maven(self.source, "dist", "package"))
         installed = new_directory()
         run("tar", "-xzf", tarball(self.source), "--strip-components=1", "-C", installed)
         for home in (self.source, installed):
             self.assertIn(head(self.source)[:8], run(home / "bin/matriarch", "version"))
 
         (self.source / "server/src/main/java/Added.java").write_text("class Added {}")
-        self.assertIn("changed dependency", maven(self.source, "package", "logging"))
+        self.assertIn("changed dependency", maven(self.source, "logging", "package"))
