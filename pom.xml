@@ -27,6 +27,7 @@
 
   <!-- In dependency order. -->
   <modules>
+    <module>tooling/junit</module>
     <module>tooling/rules</module>
     <module>wire</module>
     <module>tooling/harness</module>
@@ -54,7 +55,6 @@
     <module>tooling/publish/server</module>
     <module>tooling/publish/testkit</module>
     <module>tooling/publish/bom</module>
-    <module>tooling/outside</module>
   </modules>
 
   <properties>
@@ -67,7 +67,19 @@
     <!-- Options of the test JVMs, which a module can override. The JVMs are too short-lived to repay the optimizing compiler (C2). -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm.compiler>
     <test.jvm.memory>-XX:+UseSerialGC -Xmx2g</test.jvm.memory>
+    <test.jvm.options/>
     <test.perCpu>1</test.perCpu>
+    <!-- The JUnit tags that run in the phases test and integration-test; see "Tiers" in docs/testing.md. -->
+    <test.tags.first>!release &amp; (smoke | !verify)</test.tags.first>
+    <test.tags.second>!release &amp; !smoke &amp; verify</test.tags.second>
+    <test.phase.first>test</test.phase.first>
+    <test.phase.second>integration-test</test.phase.second>
+    <!-- For executions that run tests on another class path. -->
+    <test.phase.variants>integration-test</test.phase.variants>
+    <!-- What one test method of the first tier may allocate; see WorkBudget. -->
+    <matriarch.test.budgetMegabytes>512</matriarch.test.budgetMegabytes>
+    <!-- Whether the output of passing tests goes to a file; see ConsoleListener. -->
+    <matriarch.test.quiet>true</matriarch.test.quiet>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Metadata of the published POMs. The project has no public address, so bin/release supplies the real values. -->
@@ -96,6 +108,12 @@
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.16.9</micrometer.version>
+    <spring-boot.former>3.5.16</spring-boot.former>
+    <spring-boot.current>4.2.0</spring-boot.current>
+    <shedlock.version>6.10.0</shedlock.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.13.4</junit.version>
@@ -120,6 +138,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-logging</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-admin-client</artifactId><version>${project.version}</version></dependency>
@@ -195,7 +214,46 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory}</argLine>
+            <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory} ${test.jvm.options}</argLine>
+            <statelessTestsetInfoReporter><disable>${matriarch.test.quiet}</disable></statelessTestsetInfoReporter>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <matriarch.test.budgetMegabytes>${matriarch.test.budgetMegabytes}</matriarch.test.budgetMegabytes>
+              <matriarch.test.quiet>${matriarch.test.quiet}</matriarch.test.quiet>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${test.phase.first}</phase>
+              <configuration>
+                <groups>${test.tags.first}</groups>
+                <!-- These tests do not wait, and each further JVM would load and compile the same classes again. -->
+                <forkCount>1</forkCount>
+              </configuration>
+            </execution>
+            <execution>
+              <id>second-tier</id>
+              <phase>${test.phase.second}</phase>
+              <goals><goal>test</goal></goals>
+              <configuration>
+                <groups>${test.tags.second}</groups>
+                <!-- A class can have tests in both tiers. -->
+                <reportNameSuffix>second-tier</reportNameSuffix>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Runs Maven on a project that must not inherit from this one. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-invoker-plugin</artifactId>
+          <version>3.9.1</version>
+          <configuration>
+            <cloneProjectsTo>${project.build.directory}/invoked</cloneProjectsTo>
+            <cloneClean>true</cloneClean>
+            <pomIncludes><pomInclude>pom.xml</pomInclude></pomIncludes>
+            <streamLogsOnFailures>true</streamLogsOnFailures>
           </configuration>
         </plugin>
         <plugin>
@@ -262,7 +320,7 @@
             <flattenedPomFilename>flattened-pom.xml</flattenedPomFilename>
           </configuration>
           <executions>
-            <execution><id>flatten</id><phase>process-resources</phase><goals><goal>flatten</goal></goals></execution>
+            <execution><id>flatten</id><phase>prepare-package</phase><goals><goal>flatten</goal></goals></execution>
           </executions>
         </plugin>
         <plugin>
@@ -271,6 +329,7 @@
           <version>2.46.1</version>
           <configuration>
             <java>
+              <includes><include>src/*/java/**/*.java</include></includes>
               <!-- The formatter also removes unused imports. -->
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
               <trimTrailingWhitespace/>
@@ -345,101 +404,47 @@
       </build>
     </profile>
     <profile>
-      <!-- Format and lint checks. The launcher's build skips them, because it must work with newer compilers that add warnings. -->
-      <id>gates</id>
+      <!-- Checks the formatting in mvn verify. The other static checks are tests of tooling/rules. -->
+      <id>format</id>
       <activation><property><name>!matriarch.quick</name></property></activation>
-      <properties>
-        <errorprone.options>
-          -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:UnusedVariable:ERROR
-          -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:NotJavadoc:OFF -Xep:StringConcatToTextBlock:OFF
-        </errorprone.options>
-        <!--
-          NullAway checks the main code of every package that is not listed here. Do not add to the lists. The suffix [A-Z]\w* matches
-          a class name, so that a new subpackage of a listed package is checked. NullAway treats each dot as a literal dot.
-        -->
-        <nullaway.options>
-          -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.matriarch -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true
-          -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand
-          -XepOpt:NullAway:UnannotatedSubPackages=io.matriarch.(${unchecked.core}|${unchecked.server}|${unchecked.cli}|${unchecked.tests}|${unchecked.other}).[A-Z]\w*
-        </nullaway.options>
-        <unchecked.core>core.(database|election(.auth|.poll)?|peer|port|quorum|request|session|table|tree|watch|zab(.leader|.learner|.log|.role)?)</unchecked.core>
-        <unchecked.server>server(.(auth|client|election|journal|json|link|quorum|waiting))?</unchecked.server>
-        <unchecked.cli>cli(.(adopt|check|console|contact|demo|disk|elect|explain|option|shell|terminal|witness))?</unchecked.cli>
-        <unchecked.tests>sim(.(apache|check|client|disk|history|net|time|world))?|bench(.(candidates|etcd|report|soak))?|jmh</unchecked.tests>
-        <unchecked.other>wire(.(client|disk|election|quorum|txn))?|storage|candidate|testkit(.(curator|junit|network))?|spring|lambdas|debian</unchecked.other>
-      </properties>
       <build>
         <plugins>
           <plugin>
-            <!-- Checks all modules from here, so that a formatting error is reported before anything is compiled. -->
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <inherited>false</inherited>
-                <phase>validate</phase>
+                <phase>pre-integration-test</phase>
                 <goals><goal>check</goal></goals>
-                <configuration>
-                  <java>
-                    <includes>
-                      <include>*/src/*/java/**/*.java</include>
-                      <include>*/*/src/*/java/**/*.java</include>
-                      <include>tooling/bench/jmh/src/*/java/**/*.java</include>
-                    </includes>
-                    <excludes><exclude>examples/**</exclude><exclude>target/**</exclude></excludes>
-                  </java>
-                </configuration>
+                <configuration><skip>${skipTests}</skip></configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <!-- Deletes classes that the launcher's build or an IDE compiled without the checks, which the compiler would otherwise skip. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>drop-unchecked-classes</id>
-                <phase>initialize</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <delete>
-                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,test-classes/**/*.class" erroronmissingdir="false">
-                        <depend targetdir="${project.build.directory}"><mergemapper to="classes-checked"/></depend>
-                      </fileset>
-                    </delete>
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
-                <id>mark-classes-checked</id>
-                <phase>process-test-classes</phase>
-                <goals><goal>run</goal></goals>
-                <configuration><target><touch file="${project.build.directory}/classes-checked" verbose="false" mkdirs="true"/></target></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                <arg>-Werror</arg>
-                <arg>-XDstringConcat=inline</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-              </compilerArgs>
-              <compilerArgument>-Xplugin:ErrorProne ${errorprone.options} ${nullaway.options}</compilerArgument>
-              <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</testCompilerArgument>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Prelease-tier runs the tests with @ReleaseTier in place of the other tiers. -->
+      <id>release-tier</id>
+      <properties>
+        <test.phase.first>none</test.phase.first>
+        <test.phase.variants>none</test.phase.variants>
+        <test.tags.second>release</test.tags.second>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Tests that -Dtest selects run in the phase test whatever their tier, and print their output. -->
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <test.phase.first>none</test.phase.first>
+        <test.phase.second>test</test.phase.second>
+        <test.phase.variants>test</test.phase.variants>
+        <test.tags.second/>
+        <matriarch.test.budgetMegabytes/>
+        <matriarch.test.quiet>false</matriarch.test.quiet>
+      </properties>
     </profile>
     <profile>
       <!-- Fuzz tests that run for minutes cover more inputs with the optimizing compiler. -->

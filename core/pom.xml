@@ -17,5 +17,6 @@
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -30,6 +30,7 @@
     <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -88,6 +89,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- Scripts and the image find the tarball with a wildcard, which must not match that of an earlier version. -->
+                <delete><fileset dir="${project.build.directory}" includes="matriarch-*.tar.gz,once-more/*.tar.gz"/></delete>
                 <ant antfile="src/assembly/one-jar.xml" inheritRefs="true">
                   <property name="build" value="${project.build.directory}"/>
                   <property name="first" value="${project.build.finalName}.jar"/>
@@ -143,6 +146,11 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>@{argLine} ${test.jvm.compiler} ${test.jvm.memory}</argLine>
+          <statelessTestsetInfoReporter><disable>${matriarch.test.quiet}</disable></statelessTestsetInfoReporter>
+          <systemPropertyVariables><matriarch.test.quiet>${matriarch.test.quiet}</matriarch.test.quiet></systemPropertyVariables>
+        </configuration>
         <executions>
           <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
         </executions>

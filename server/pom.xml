@@ -31,6 +31,7 @@
     <dependency><groupId>org.apache.kerby</groupId><artifactId>kerb-simplekdc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -76,27 +77,6 @@
                 <echo unless:set="source.commit">The commit is unknown. To record it, build from a clone with git in PATH, or from a "git archive".</echo>
                 <property name="source.commit" value="unknown"/>
                 <property name="source.modified" value="false"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!--
-              Maven recompiles every module that depends on a jar that is newer than the start of the build. Each commit changes this jar,
-              so the jar gets the time of the previous packaging unless a class has changed since then.
-            -->
-            <id>avoid-recompiling-dependents</id>
-            <phase>package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target xmlns:if="ant:if">
-                <uptodate property="classes.unchanged" targetfile="${project.build.directory}/packaged">
-                  <srcfiles dir="${project.build.outputDirectory}" includes="**/*.class"/>
-                </uptodate>
-                <touch if:set="classes.unchanged">
-                  <file file="${project.build.directory}/packaged"/>
-                  <mergemapper to="${project.build.directory}/${project.build.finalName}.jar"/>
-                </touch>
-                <touch file="${project.build.directory}/packaged" verbose="false"/>
               </target>
             </configuration>
           </execution>

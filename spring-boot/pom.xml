@@ -12,9 +12,6 @@
 
   <!-- Compiled against the previous major version of Spring Boot. The same classes are tested on both. -->
   <properties>
-    <spring-boot.former>3.5.16</spring-boot.former>
-    <spring-boot.current>4.2.0</spring-boot.current>
-    <shedlock.version>6.10.0</shedlock.version>
     <spring-cloud-zookeeper.version>4.3.0</spring-cloud-zookeeper.version>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
@@ -57,6 +54,7 @@
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-inmemory</artifactId>
       <version>${shedlock.version}</version><scope>test</scope>
     </dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -64,17 +62,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>spring-cloud</excludedGroups>
+          <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
+          <systemPropertyVariables><expected.spring-boot>${spring-boot.former}</expected.spring-boot></systemPropertyVariables>
+        </configuration>
         <executions>
           <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>spring-cloud</excludedGroups>
-              <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
-              <systemPropertyVariables><expected.spring-boot>${spring-boot.former}</expected.spring-boot></systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
             <id>spring-boot-4</id>
+            <phase>${test.phase.variants}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
@@ -103,10 +99,11 @@
           <execution>
             <!-- Separate, because Spring Cloud would connect and register in every other test. -->
             <id>spring-cloud</id>
+            <phase>${test.phase.variants}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
               <groups>spring-cloud</groups>
-              <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
+              <excludedGroups combine.self="override"/>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>

@@ -1,5 +1,5 @@
 # A drop-in replacement for the official ZooKeeper image, with the same user, directories, ports and variables.
-#   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
+#   mvn package -DskipTests -pl dist -am
 #   docker build -f dist/container/Dockerfile -t matriarch dist
 # BASE is any Java runtime 17 or later on Debian or Ubuntu.
 ARG BASE=eclipse-temurin:17-jre

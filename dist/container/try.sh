@@ -4,7 +4,7 @@
 # StatefulSet that scales to three pods, stops them and scales again. Takes about 10 minutes and requires root.
 #
 #   apt-get install --no-install-recommends podman buildah runc mmdebstrap iproute2 openssl
-#   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
+#   mvn package -DskipTests -pl dist -am
 #   dist/container/try.sh [BASE.tar]
 #
 # BASE.tar is a root file system with a Java runtime. By default it is built from Debian packages. No image registry is contacted,

@@ -26,7 +26,8 @@
       <groupId>io.matriarch</groupId><artifactId>matriarch-dist</artifactId><version>${project.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -41,6 +42,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- The package of an earlier version would match the wildcards in scripts and in the manual. -->
+                <delete><fileset dir="${project.build.directory}" includes="matriarch_*.deb"/></delete>
                 <copy file="files/changelog" tofile="${project.build.directory}/changelog" overwrite="true">
                   <filterset><filter token="version" value="${project.version}"/></filterset>
                 </copy>

@@ -4,7 +4,7 @@
 # server, backup and witness units through failures, late mounts, an upgrade and a purge. Takes about 15 minutes and requires root.
 #
 #   apt-get install --no-install-recommends mmdebstrap systemd-container
-#   mvn package -DskipTests -Dmatriarch.quick -pl dist/debian -am
+#   mvn package -DskipTests -pl dist/debian -am
 #   dist/debian/try.sh [ROOT.tar [replaced|fresh|units]]
 #
 # ROOT.tar is a Debian root file system with systemd-sysv, dbus, zookeeperd and a Java runtime. By default it is built. The booted

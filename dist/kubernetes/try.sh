@@ -5,7 +5,7 @@
 #
 #   apt-get install --no-install-recommends bubblewrap iproute2 netcat-openbsd openssl
 #   micromamba create -p DIR -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd
-#   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
+#   mvn package -DskipTests -pl dist -am
 #   PATH=DIR/bin:$PATH dist/kubernetes/try.sh
 #
 # CHART and TARBALL select another chart and build. If a test fails, the logs are kept.

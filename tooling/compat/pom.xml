@@ -32,62 +32,30 @@
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-x-discovery</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kerby</groupId><artifactId>kerb-simplekdc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
     <test.perCpu>2</test.perCpu>
+    <apache-admin.phase>package</apache-admin.phase>
   </properties>
 
   <build>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
-      <!-- A ZooKeeper server with its admin port and Prometheus provider, in the provider's latest release. -->
+      <!-- A ZooKeeper server with its admin port and Prometheus provider. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <configuration><projectsDirectory>../harness/zookeeper</projectsDirectory></configuration>
         <executions>
           <execution>
             <id>apache-admin</id>
-            <phase>process-test-resources</phase>
-            <goals><goal>copy</goal></goals>
+            <phase>${apache-admin.phase}</phase>
+            <goals><goal>run</goal></goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/apache-admin</outputDirectory>
-              <overWriteReleases>false</overWriteReleases>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.reference.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.reference.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-prometheus-metrics</artifactId><version>3.9.4</version></artifactItem>
-                <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-security</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-servlet</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util-ajax</artifactId><version>9.4.58.v20250814</version></artifactItem>
-                <artifactItem><groupId>javax.servlet</groupId><artifactId>javax.servlet-api</artifactId><version>3.1.0</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.18.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.18.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.18.2</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>0.9.0</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><version>0.9.0</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><version>0.9.0</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_servlet</artifactId><version>0.9.0</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
-                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
-                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
-              </artifactItems>
+              <profiles>server,since-3.6,logback,admin</profiles>
+              <goals>-Drelease=${zookeeper.reference.version}</goals>
+              <properties><library>${project.build.directory}/apache-admin</library></properties>
             </configuration>
           </execution>
         </executions>
@@ -105,6 +73,12 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Selected tests run before the phase package. -->
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><apache-admin.phase>process-test-resources</apache-admin.phase></properties>
+    </profile>
     <profile>
       <!-- Fault tests on real servers: the classes named *Faults. -->
       <id>faults</id>
@@ -131,241 +105,15 @@
           <!-- Copies each release and its libraries to target/apache/VERSION. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <artifactId>maven-invoker-plugin</artifactId>
             <executions>
               <execution>
-                <id>apache-3.4.14</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
+                <id>apache-releases</id>
+                <phase>package</phase>
+                <goals><goal>run</goal></goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.4.14</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.4.14</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.5.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty</artifactId><version>3.10.6.Final</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.25</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-log4j12</artifactId><version>1.7.25</version></artifactItem>
-                    <artifactItem><groupId>log4j</groupId><artifactId>log4j</artifactId><version>1.2.17</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.5.10</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.5.10</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.5.10</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.5.10</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.5.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.77.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.2</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.36</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.reload4j</groupId><artifactId>reload4j</artifactId><version>1.2.20</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.6.4</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.6.4</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.6.4</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.6.4</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.13.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.86.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.4</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.8.4</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>3.2.5</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.36</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.reload4j</groupId><artifactId>reload4j</artifactId><version>1.2.24</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.7.2</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.7.2</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.7.2</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.7.2</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.94.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.35</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.35</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.reload4j</groupId><artifactId>reload4j</artifactId><version>1.2.22</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.8.4</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.8.4</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.4</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.4</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.105.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.11.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.30</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.2.13</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.2.13</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.8.6</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.8.6</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.6</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.6</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.9.5</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.9.5</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.5</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.9.5</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.130.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.9.7</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.9.7</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.7</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.9.7</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>apache-3.10.0</id>
-                <phase>process-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.10.0</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.10.0</version></artifactItem>
-                    <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
-                    <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
-                    <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>
-                    <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.37</version></artifactItem>
-                    <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.5.37</version></artifactItem>
-                  </artifactItems>
+                  <invokerPropertiesFile>matrix.properties</invokerPropertiesFile>
+                  <properties><libraries>${project.build.directory}/apache</libraries></properties>
                 </configuration>
               </execution>
             </executions>

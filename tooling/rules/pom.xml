@@ -9,7 +9,7 @@
   </parent>
   <artifactId>matriarch-rules</artifactId>
   <name>Matriarch :: rules</name>
-  <description>Lint, and checks of the architecture, the public API and the manual. They depend on no module, so they run first.</description>
+  <description>Lint, and checks of the architecture, the public API and the manual. They wait for no module of the product.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -33,14 +33,6 @@
       --add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
       --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
     </test.jvm.options>
-
-    <!-- The same versions as in spring-boot, dist/debian and dist/kubernetes. -->
-    <spring-boot.former>3.5.16</spring-boot.former>
-    <spring-boot.current>4.2.0</spring-boot.current>
-    <shedlock.version>6.10.0</shedlock.version>
-    <commons-compress.version>1.28.0</commons-compress.version>
-    <kubernetes-client.version>27.0.1</kubernetes-client.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
   </properties>
 
   <dependencies>
@@ -84,5 +76,6 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-inmemory</artifactId><version>${shedlock.version}</version></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

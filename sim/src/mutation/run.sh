@@ -8,6 +8,7 @@
 #   --mutants N     the size of the sample (default 300)
 #   --seeds N       use the simulator's seeds 1 to N (default 200)
 #   --tests REGEX   use only the test classes whose name contains a match (default: all)
+#   --tags EXPR     use only the tests that match a JUnit tag expression, such as "none() | smoke" for mvn test (default: all)
 #   --limit N       give up on a mutant after tests that normally take N CPU seconds (default 10)
 #
 # The results are in DIR/results.tsv and DIR/survivors/results.tsv. A run resumes with its original options.
@@ -15,7 +16,7 @@
 set -eu
 
 case "${1:--}" in
-    -*) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+    -*) sed -n '2,15s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 mkdir -p "$1"
@@ -38,6 +39,7 @@ if [ ! -f options ]; then
     for module in wire core storage sim; do
         cp -R "$here/../../../$module/src/main" "$here/../../../$module/src/test" src
     done
+    cp -R "$here/../../../tooling/junit/src/main/java" src/main
     find src/main/java src/test/java -name '*.java' ! -name module-info.java ! -name package-info.java > sources
     cp -R "$here/java" src
     find src/java -name '*.java' >> sources

@@ -48,15 +48,23 @@ verify() {
     need_kazoo
     need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
     need_prometheus
-    need_unpacked etcd etcd-server
-    need_unpacked etcdctl etcd-client
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
     ! has criu || criu check || gap "requires a criu that supports this kernel: 'criu check' fails"
     ready anyway
     logged mvn clean verify --fail-at-end
 }
 
-# unit MODULE CLASSES [OPTION...]: tests of "mvn verify", with options for a longer run.
+# The tests with @ReleaseTier.
+release_tier() {
+    need_namespaces
+    need gcc
+    need_unpacked etcd etcd-server
+    need_unpacked etcdctl etcd-client
+    ready anyway
+    logged mvn verify -Prelease-tier -Dmatriarch.quick --fail-at-end
+}
+
+# unit MODULE CLASSES [OPTION...]: some tests of any tier, with options for a longer run.
 unit() {
     ready
     maven package "$1" -Dtest="$2" -Dsurefire.timeout=0 "${@:3}"

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An invalid argument fails in the call that passes it. */
+@VerifyTier
 class ArgumentsTest {
     private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
 

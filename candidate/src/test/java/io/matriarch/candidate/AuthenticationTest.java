@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that authenticate have znodes of their own, and those that cannot are told soon. */
 @Timeout(120)
+@VerifyTier
 class AuthenticationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The gauges of an election path outlive the candidacies that are bound to them. */
 @Timeout(60)
 @Isolated("pauses all threads for full garbage collections")
+@VerifyTier
 class CandidacyMetricsTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -2,6 +2,8 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Candidates over the real client, on Apache's real server. */
+@VerifyTier
 class CandidacyTest {
     private static final String PATH = "/house/race";
 
@@ -82,6 +85,7 @@ class CandidacyTest {
     }
 
     @Test
+    @Smoke
     void firstLeads_othersWaitInOrder_andEachStepsUpWhenTheOneBeforeItLeaves() throws InterruptedException {
         Diary a = new Diary();
         Diary b = new Diary();

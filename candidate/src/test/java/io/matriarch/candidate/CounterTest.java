@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Every addition counts once, on Apache's real server. */
 @Timeout(60)
+@VerifyTier
 class CounterTest extends TwoSessions {
     private static final int ADDITIONS = 40;
 
@@ -38,6 +41,7 @@ class CounterTest extends TwoSessions {
     }
 
     @Test
+    @Smoke
     void additionsOfTwoProcesses_allCount_andCuratorReadsTheSum() throws Exception {
         CompletableFuture<Void> mine = Background.run(() -> add(one.counter("/counts/a")));
         add(two.counter("/counts/a"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The server is replaced by one without data, or returns with its data after the client has given up its session. */
 @Timeout(120)
+@VerifyTier
 class DataLossTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);

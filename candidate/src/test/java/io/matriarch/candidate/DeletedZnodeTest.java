@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.matriarch.candidate.internal.znode.Contenders;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An operator deletes znodes of a running recipe. */
 @Timeout(90)
+@VerifyTier
 class DeletedZnodeTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** User code that throws, hangs or ignores its interrupt. */
 @Timeout(90)
+@VerifyTier
 class FailingWorkTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Shares.Work ENDLESS = (part, leadership) -> new CountDownLatch(1).await();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.election.ElectionInternals;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Znodes of another layout are reported, in either order of arrival. */
 @Timeout(90)
+@VerifyTier
 class ForeignZnodesTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

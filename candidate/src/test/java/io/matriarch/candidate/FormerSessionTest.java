@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client gives up its session while the server still holds it, as after a long outage of all servers. */
 @Timeout(90)
+@VerifyTier
 class FormerSessionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     /** Longer than any test, so that the former session never expires by itself. */

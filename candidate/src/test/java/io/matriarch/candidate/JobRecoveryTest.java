@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job loses and repeats no run silently in a deployment, in a failover, or when its znodes are damaged. The tests set its clock. */
 @Timeout(60)
+@VerifyTier
 class JobRecoveryTest extends TwoSessions {
     private static final String PATH = "/jobs/daily";
     private static final Instant MIDNIGHT = Instant.parse("2020-01-01T00:00:00Z");

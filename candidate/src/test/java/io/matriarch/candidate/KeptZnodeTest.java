@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.await.Await;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A znode that is kept comes back, whatever took it away; on Apache's real server. */
 @Timeout(60)
+@VerifyTier
 class KeptZnodeTest {
     private static final String PATH = "/services/a/one";
 
@@ -90,6 +93,7 @@ class KeptZnodeTest {
     }
 
     @Test
+    @Smoke
     void comesBack_whenItWasDeleted_orItsSessionEnded() throws Exception {
         KeptZnode znode = keeping.keep(PATH, bytes("1"));
         await("1");

@@ -8,6 +8,7 @@ import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.cache.CacheInternals;
 import io.matriarch.candidate.internal.queue.QueueInternals;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recipes at a size where a naive implementation disturbs the session. The assertions count requests, not time. */
 @Timeout(300)
+@VerifyTier
 class LargeDataTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.internal.concurrent.Deadline;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings that can never work are refused where they are given, with what is allowed. */
+@VerifyTier
 class LimitsTest {
     private static CandidacyBuilder candidacy() {
         return Candidacy.builder("127.0.0.1:2181", "/race");

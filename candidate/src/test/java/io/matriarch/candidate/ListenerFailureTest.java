@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a user's listener or executor throws, loses or holds up: it is told, and leadership passes on. */
 @Timeout(120)
+@VerifyTier
 class ListenerFailureTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

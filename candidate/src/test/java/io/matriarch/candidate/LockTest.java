@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Timeouts of zero, a writer that reads, and locks that are lost. */
 @Timeout(90)
+@VerifyTier
 class LockTest extends TwoSessions {
     @Test
     void zeroTimeout_getsWhatIsFree_andNothingElse() throws Exception {

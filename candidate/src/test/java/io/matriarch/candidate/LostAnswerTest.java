@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A connection that breaks while something is asked for says nothing about it. */
 @Timeout(120)
+@VerifyTier
 class LostAnswerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

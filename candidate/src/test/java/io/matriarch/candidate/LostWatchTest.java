@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.session.ManagedSession;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The server forgets its watches without a word, and then something changes. Every waiting recipe must notice by itself. */
 @Timeout(90)
+@VerifyTier
 class LostWatchTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration RECHECK = Duration.ofMillis(400);

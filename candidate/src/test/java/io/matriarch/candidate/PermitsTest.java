@@ -2,6 +2,8 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Semaphores and several locks at once, on Apache's real server, with the connection cut at each kind of request. */
 @Timeout(120)
+@VerifyTier
 class PermitsTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SHORT = Duration.ofMillis(300);
 
     @Test
+    @Smoke
     void semaphore_givesOutNoMoreThanItsPermits_andTheNextOneWhenOneComesBack() throws Exception {
         Semaphore mine = one.semaphore("/pool", 2);
         Semaphore theirs = two.semaphore("/pool", 2);
@@ -53,6 +57,7 @@ class PermitsTest extends TwoSessions {
     }
 
     @Test
+    @Smoke
     void severalLocks_areHeldTogetherOrNotAtAll() throws Exception {
         HeldLock b = two.lock("/locks/b").acquire();
         MultiLock both = one.multiLock(List.of("/locks/b", "/locks/a"));

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A recipe that cannot work has a problem, and the problem ends with its cause or with the recipe. */
 @Timeout(90)
+@VerifyTier
 class ProblemsTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final List<ACL> ADMIN_ONLY =

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dfaults.plan=LOSE_REPLY@3,HANG@1} repeat one trial. The seed fixes the plan, but not the scheduling of threads.
  */
 @Isolated("collects uncaught exceptions and runs its own trials concurrently")
+@ReleaseTier
 class RecipeFaultsTest {
     private static final long SEED = Long.getLong("faults.seed", 1);
     private static final int COMBINATIONS = Integer.getInteger("faults.combinations", 6);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What servers refuse is told with its reason, and is never taken for an answer. */
 @Timeout(120)
+@VerifyTier
 class RefusalTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final List<ACL> ADMIN = Collections.singletonList(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.matriarch.harness.await.Await;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kernel (4.2 for Linux 6.16); skipped elsewhere.
  */
 @Timeout(120)
+@VerifyTier
 class RestoredLeaderTest {
     private static final String RACE = "/race";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import io.matriarch.candidate.rolling.Application.Run;
 import io.matriarch.candidate.rolling.LibraryVersions;
 import io.matriarch.candidate.rolling.LibraryVersions.Version;
 import io.matriarch.candidate.rolling.Resource;
+import io.matriarch.junit.VerifyTier;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // each test has its own path, and mostly waits
+@VerifyTier
 class RollingDeploymentTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clients that log in by SASL, each with a section of its own in the JAAS configuration. */
 @Timeout(120)
 @Isolated("sets system properties and the JAAS configuration")
+@VerifyTier
 class SaslTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

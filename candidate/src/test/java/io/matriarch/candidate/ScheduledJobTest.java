@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.job.JobInternals;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job runs once for each moment at which it is due, whatever happens to its instances; on Apache's real server. */
 @Timeout(120)
+@VerifyTier
 class ScheduledJobTest {
     private static final String PATH = "/jobs/tick";
     private static final Schedule SCHEDULE = Schedule.every(Duration.ofMillis(100));
@@ -70,6 +73,7 @@ class ScheduledJobTest {
     }
 
     @Test
+    @Smoke
     void jobWhoseInstanceLeaves_continuesOnAnotherInstance() throws Exception {
         ScheduledJob mine = one.job(PATH, SCHEDULE, runs::add);
         assertThat(runs.poll(30, TimeUnit.SECONDS)).isNotNull();

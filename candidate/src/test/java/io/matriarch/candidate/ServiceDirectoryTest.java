@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.CreateMode;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Registration and discovery of services. The compat module tests them together with Curator. */
 @Timeout(60)
+@VerifyTier
 class ServiceDirectoryTest extends TwoSessions {
     private static final ServiceInstance LAST = new ServiceInstance("s", "z", "host", 80, "");
 
@@ -42,6 +45,7 @@ class ServiceDirectoryTest extends TwoSessions {
     }
 
     @Test
+    @Smoke
     void disabledInstance_isReportedOnlyByWatchAll() throws Exception {
         AtomicReference<List<ServiceInstance>> all = new AtomicReference<>();
         two.services("/d").watch("s", found::set);

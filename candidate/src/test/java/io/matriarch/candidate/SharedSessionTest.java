@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.internal.znode.Contenders;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Locks, groups, barriers, followers and candidacies that share sessions, over the real client on Apache's real server. */
 @Timeout(120)
+@VerifyTier
 class SharedSessionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -80,6 +83,7 @@ class SharedSessionTest {
     }
 
     @Test
+    @Smoke
     void lock_isHeldByOneAndGoesToTheNextWithAGreaterToken() throws Exception {
         HeldLock first = one.lock("/locks/a").acquire();
         assertThat(two.lock("/locks/a").tryAcquire(Duration.ofMillis(200))).isEmpty();
@@ -107,6 +111,7 @@ class SharedSessionTest {
     }
 
     @Test
+    @Smoke
     void readers_holdTogether_andAWriterWaitsForThemAndAfterItForNobodyElse() throws Exception {
         ReadWriteLock ofOne = one.readWriteLock("/locks/rw");
         ReadWriteLock ofTwo = two.readWriteLock("/locks/rw");
@@ -136,6 +141,7 @@ class SharedSessionTest {
     }
 
     @Test
+    @Smoke
     void group_tellsWhoCameAndWentWithWhatTheyPublished() throws Exception {
         BlockingQueue<List<String>> seen = new LinkedBlockingQueue<>();
         GroupWatch watch = one.group("/groups/g")
@@ -154,6 +160,7 @@ class SharedSessionTest {
     }
 
     @Test
+    @Smoke
     void barrier_lastOneInLetsAllGoOn_andItCanBeUsedAgain() throws Exception {
         Barrier mine = one.barrier("/barriers/x", 2);
         Barrier theirs = two.barrier("/barriers/x", 2);
@@ -189,6 +196,7 @@ class SharedSessionTest {
     }
 
     @Test
+    @Smoke
     void follower_hearsOfEachLeaderInOrder_andOfNobody() throws Exception {
         BlockingQueue<Optional<Member>> leaders = new LinkedBlockingQueue<>();
         ElectionFollower follower = ElectionFollower.builder(address(), "/race")

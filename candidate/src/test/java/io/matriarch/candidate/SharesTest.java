@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Parts of work that instances share, and the content that tells them; on Apache's real server. */
 @Timeout(120)
+@VerifyTier
 class SharesTest {
     private static final List<String> PARTS =
             IntStream.range(0, 8).mapToObj(Integer::toString).toList();
@@ -73,6 +76,7 @@ class SharesTest {
     }
 
     @Test
+    @Smoke
     void parts_areSharedEvenly_andGoToTheOthersWhenAnInstanceLeaves() throws Exception {
         Shares mine = one.share("/work", PARTS, this::work);
         awaitParts(mine, 8);
@@ -89,6 +93,7 @@ class SharesTest {
     }
 
     @Test
+    @Smoke
     void content_isToldNowAndAfterEachChange() throws Exception {
         BlockingQueue<Optional<String>> told = new LinkedBlockingQueue<>();
         ContentWatch watch = one.watchContent(

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** ZooKeeper's client reports no Disconnected event if the removal of a watch is in flight when the connection is lost. */
 @Timeout(90)
+@VerifyTier
 class SilentServerTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

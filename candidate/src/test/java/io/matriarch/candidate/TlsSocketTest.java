@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
+@VerifyTier
 class TlsSocketTest {
     @TempDir
     private Path directory;

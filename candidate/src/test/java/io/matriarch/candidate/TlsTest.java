@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** With nothing on the class path but what this library brings, its client speaks TLS. */
 @Timeout(120)
 @Isolated("sets system properties")
+@VerifyTier
 class TlsTest {
     private static final String PASSWORD = KeyStores.PASSWORD;
 

@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is told of a subtree leads to what is there, whatever happens to connection and session; on Apache's real server. */
 @Timeout(120)
+@VerifyTier
 class TreeWatchTest {
     private static final String ROOT = "/tree";
     private static final int CHANGES = 400;
@@ -91,6 +94,7 @@ class TreeWatchTest {
     }
 
     @Test
+    @Smoke
     void whatIsThere_isTold_andThenEachChange() throws Exception {
         make(ROOT, "r");
         make(ROOT + "/a", "1");

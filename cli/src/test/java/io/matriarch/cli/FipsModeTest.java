@@ -2,6 +2,7 @@ package io.matriarch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands with a correct SASL password, in and out of the FIPS mode of ZooKeeper's client. */
 @Timeout(60)
+@VerifyTier
 class FipsModeTest {
     private static final String JAAS = "java.security.auth.login.config";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.File;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs both launchers with a real JVM. Non-ASCII text stays inside shell scripts, because this JVM may have an ASCII locale itself. */
+@VerifyTier
 class LauncherLocaleTest {
     private static final String TEXT = "Zürich-東京-😀-" + (char) 0xfffd;
     private static final String UNSHARE = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc ";

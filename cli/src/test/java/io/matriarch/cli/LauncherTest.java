@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/matriarch} in a directory that looks built, with a program in the JVM's place that records its arguments. */
+@VerifyTier
 class LauncherTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
 

@@ -6,6 +6,7 @@ import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands against servers that have only TLS ports and require authentication. */
 @Timeout(180)
+@VerifyTier
 class SecuredEnsembleCommandsTest {
     private static final String JAAS = "java.security.auth.login.config";
 

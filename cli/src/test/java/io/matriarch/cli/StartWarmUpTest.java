@@ -2,6 +2,7 @@ package io.matriarch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+@VerifyTier
 class StartWarmUpTest {
     /** One of the servers goes on in it. */
     @TempDir(cleanup = CleanupMode.NEVER)

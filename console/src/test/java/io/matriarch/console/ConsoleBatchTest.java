@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The HTTP API on a server with Keeper's operations. */
 @Timeout(180)
+@VerifyTier
 class ConsoleBatchTest {
     private static TestEnsemble ensemble;
     private static RunningConsole console;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.discovery.ClassicEnsemble;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.text.Hex;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The servers and the clients that the console finds. */
 @Timeout(60)
+@VerifyTier
 class ConsoleDiscoveryTest {
     @Test
     void theConsoleOutlivesTheOnlyServerThatItWasGiven(@TempDir Path directory) throws Exception {

@@ -2,6 +2,7 @@ package io.matriarch.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A console whose JAAS file has a password that ZooKeeper's client does not use in FIPS mode. */
 @Timeout(60)
+@VerifyTier
 class ConsoleFipsModeTest {
     @Test
     void errorNamesTheSettingAndDoesNotAskForCredentials(@TempDir Path directory) throws Exception {

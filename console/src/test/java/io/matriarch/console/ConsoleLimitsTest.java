@@ -3,6 +3,7 @@ package io.matriarch.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks the limits on requests and responses of a console that runs outside the servers. */
 @Timeout(60)
+@VerifyTier
 class ConsoleLimitsTest {
     private static TestEnsemble ensemble;
     private static RunningConsole console;

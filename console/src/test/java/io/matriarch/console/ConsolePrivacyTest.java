@@ -3,6 +3,7 @@ package io.matriarch.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.text.Hex;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Four-letter words ignore ACLs, so the console must apply them to the paths that it passes on. */
 @Timeout(60)
+@VerifyTier
 class ConsolePrivacyTest {
     private static final String[] ANN = {Api.CREDENTIALS, "digest:ann:secret"};
     private static final String FIRST = "/jobs/secret-0000000000";

@@ -3,6 +3,7 @@ package io.matriarch.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.URI;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The console over real sockets, with real servers behind it. */
 @Timeout(60)
+@VerifyTier
 class ConsoleTest {
     private static TestEnsemble ensemble;
     private static RunningConsole console;

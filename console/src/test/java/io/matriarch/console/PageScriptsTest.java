@@ -3,12 +3,14 @@ package io.matriarch.console;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the unit tests of the page's JavaScript. */
 @Timeout(120)
+@VerifyTier
 class PageScriptsTest {
     @Test
     void textIsFormattedWithoutLoss() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.testkit.TestEnsemble;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the features that need a server's admin port: reading the log and closing sessions. */
 @Timeout(180)
+@VerifyTier
 class ServerConsoleTest {
     private static final String ANN = "X-ZooKeeper-Auth: digest:ann:secret\r\n";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A container that is stopped during its startup scripts exits, instead of running until the end of its grace period. */
+@VerifyTier
 class EarlyStopTest {
     private static final String AS_PID_ONE = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc ";
 

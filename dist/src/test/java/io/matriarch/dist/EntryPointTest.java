@@ -2,6 +2,7 @@ package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the image's entry point outside a container, with the Dockerfile's defaults. */
 @EnabledOnOs(OS.LINUX)
+@VerifyTier
 class EntryPointTest {
     private final Map<String, String> environment = new HashMap<>();
     private String output = "";

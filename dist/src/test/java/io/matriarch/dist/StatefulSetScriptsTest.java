@@ -2,6 +2,7 @@ package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 127.0.0.N. They have no plaintext client port, as with the chart's {@code tls.only}.
  */
 @EnabledOnOs(OS.LINUX)
+@VerifyTier
 class StatefulSetScriptsTest {
     private final Map<Integer, MatriarchServer> servers = new HashMap<>();
     private final List<ContainerScript> scripts = new ArrayList<>();

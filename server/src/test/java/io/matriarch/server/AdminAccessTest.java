@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.Certificates;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The admin port never gives a caller more than the client port would (SURFACE-4). */
 @Timeout(60)
+@VerifyTier
 class AdminAccessTest {
     private static final String STRANGER = "digest nobody:wrong";
     private static final String SUPER = "digest super:secret";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.admin.JsonValue;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.MemberConfig;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every command in every role, beside what Apache's 3.9 answered there: the same fields with the same types (SURFACE-4). */
 @Timeout(120)
+@VerifyTier
 class AdminCommandsTest {
     private static final String HOST = "127.0.0.1";
     private static final List<String> ROLES = List.of("leader", "follower", "observer");

@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.Certificates;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The admin port beside its server: neither keeps the other from its work. */
 @Timeout(180)
+@VerifyTier
 class AdminPortTest {
     @TempDir
     Path dir;

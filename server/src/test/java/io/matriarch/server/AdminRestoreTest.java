@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command restore, on one server and on an ensemble (SURFACE-4). */
 @Timeout(60)
+@VerifyTier
 class AdminRestoreTest {
     @TempDir
     Path dir;

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command snapshot: who may, how often, and what comes (SURFACE-4). */
 @Timeout(60)
+@VerifyTier
 class AdminSnapshotTest {
     private static final String ANYBODY = "digest somebody:secret";
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ServerConfig;
@@ -56,6 +57,7 @@ import org.slf4j.LoggerFactory;
 
 /** The lines that the manual says to alert on, against what servers in trouble write. */
 @Timeout(120)
+@VerifyTier
 class AlertLinesTest {
 
     private static final String HEADING = "Lines to alert on";

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The JMX beans of each role, against those that ZooKeeper 3.9.4 had: names, attributes, operations and their types. */
 @Timeout(120)
+@VerifyTier
 class BeansAgainstApacheTest {
     private static final String DOMAIN = "org.apache.ZooKeeperService:";
 

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.admin.JsonValue;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.BuildInfo;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** Checks the places where a server reports its build. */
 @Timeout(60)
+@VerifyTier
 class BuildIdentityTest {
     private static final BuildInfo BUILD = BuildInfo.CURRENT;
 

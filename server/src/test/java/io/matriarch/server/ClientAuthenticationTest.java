@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ServerConfig;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests JAAS reloading and the authentication counters on a running server, with ZooKeeper's client. */
 @Timeout(60)
+@VerifyTier
 class ClientAuthenticationTest {
     private static final String CLASSES = "org.apache.zookeeper.server.auth.";
     private static final String FIPS_MODE = "zookeeper.fips-mode";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole servers whose clients speak TLS, with the JDK's sockets as clients (CLIENT-18). */
 @Timeout(60)
+@VerifyTier
 class ClientTlsTest {
     private static final int TIMEOUT_MILLIS = 20_000;
 

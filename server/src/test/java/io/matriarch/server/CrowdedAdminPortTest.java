@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand connections to the admin port that ask badly, read nothing or say nothing. */
 @Timeout(120)
+@VerifyTier
 class CrowdedAdminPortTest {
     private static final int CONNECTIONS = 1_000;
 

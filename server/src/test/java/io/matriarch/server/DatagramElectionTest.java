@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.LeadershipSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three servers that hold their elections over UDP, each on a loopback address of its own, all with the same port numbers. */
 @Timeout(120)
+@VerifyTier
 class DatagramElectionTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
 

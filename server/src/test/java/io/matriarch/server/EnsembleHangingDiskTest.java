@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One disk of three hangs while clients write more than a server keeps in memory: no session ends whose client pings. */
 @Timeout(120)
+@VerifyTier
 class EnsembleHangingDiskTest {
     private static final int EPHEMERAL = 1;
     private static final int SESSION_MILLIS = 6000;

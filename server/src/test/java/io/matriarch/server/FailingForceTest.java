@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.StopReason;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader whose disk hangs gives way and loses nothing; one whose disk fails stops with one clear line. */
 @Timeout(120)
+@VerifyTier
 class FailingForceTest {
     private static final int SERVERS = 3;
     private static final int SESSION_MILLIS = 30_000;

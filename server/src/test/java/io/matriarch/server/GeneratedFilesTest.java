@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spoiled logs and snapshots: a server reads them, or says which file is damaged and does not start. */
+@VerifyTier
 class GeneratedFilesTest {
     private static final int LOG_BYTES = 1 << 16;
 

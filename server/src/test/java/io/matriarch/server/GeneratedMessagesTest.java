@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Bad messages on the three ports of a server that leads itself: it goes on, keeps nothing of them, and shows and changes nothing that
  * their senders may not see.
  */
+@VerifyTier
 class GeneratedMessagesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ANSWER_MILLIS = 30_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.client.RawConnection;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Callers that close their sending side as soon as they have said all, as {@code nc -N} and Apache's tools do. */
 @Timeout(60)
+@VerifyTier
 class HalfClosedConnectionTest {
     @TempDir
     Path dir;

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server alone whose disk hangs while clients write more than it keeps in memory. */
 @Timeout(120)
+@VerifyTier
 class HangingDiskTest {
     private static final int EPHEMERAL = 1;
     private static final int SESSION_MILLIS = 2000;

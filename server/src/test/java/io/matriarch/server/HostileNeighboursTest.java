@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole servers that elect while others misbehave on their ports (ELECTION-8.11). */
 @Timeout(120)
+@VerifyTier
 class HostileNeighboursTest {
     private static final int RANDOM_STRINGS = 10_000;
 

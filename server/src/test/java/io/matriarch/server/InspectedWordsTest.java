@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The words that look into sessions, watches and the tree (SURFACE-3.2), asked of a server with clients. */
+@VerifyTier
 class InspectedWordsTest {
     private static final int EPHEMERAL = 1;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the leader (ZAB-8, ZAB-9, ZAB-18.27; ZAB-R8). {@code -Dmatriarch.tree.megabytes=1000 -DargLine=-Xmx8g} for a larger one.
  */
 @Timeout(180)
+@VerifyTier
 class LargeSnapshotTest {
     private static final int TREE_MEGABYTES = Integer.getInteger("matriarch.tree.megabytes", 100);
     private static final int NODE_BYTES = 64 << 10;

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers on volumes that lack optional operations, and in directories that have two names. */
+@VerifyTier
 class LimitedVolumeTest {
     @TempDir
     private Path home;

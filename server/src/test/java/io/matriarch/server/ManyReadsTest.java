@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's client with far more reads under way than a server keeps answers for. */
 @Timeout(120)
+@VerifyTier
 class ManyReadsTest {
     private static final int MEGABYTE = 1_000_000;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.StorageConfig;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Life of a server from start to stop, and how it says why it does not start. */
+@VerifyTier
 class MatriarchServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * be in the manual, and nothing else may be there.
  */
 @Timeout(120)
+@VerifyTier
 class MetricsAgainstApacheTest {
     private static final String HEADING = "## Unsupported metrics";
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");

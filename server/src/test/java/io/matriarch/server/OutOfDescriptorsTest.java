@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server process that clients leave no file descriptors: it refuses some of them, and goes on writing. */
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
+@VerifyTier
 class OutOfDescriptorsTest {
     private static final int LIMIT = 250;
 

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.auth.AuthenticationScheme;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A scheme that somebody wrote: named in zoo.cfg, used by an unmodified client. */
 @Timeout(60)
+@VerifyTier
 class OwnSchemeTest {
     private static final CountDownLatch ASKED = new CountDownLatch(1);
     private static final CountDownLatch ANSWERED = new CountDownLatch(1);

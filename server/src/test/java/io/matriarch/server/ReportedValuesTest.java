@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.CoreSetup;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Settings and statistics that must reflect the running server instead of a constant. */
 @Timeout(60)
+@VerifyTier
 class ReportedValuesTest {
     @TempDir
     Path dir;

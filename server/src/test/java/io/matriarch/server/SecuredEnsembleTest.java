@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole servers over secured links: they elect, and the switch from clear text to TLS needs no outage. */
 @Timeout(180)
+@VerifyTier
 class SecuredEnsembleTest {
     @TempDir
     static Path keys;

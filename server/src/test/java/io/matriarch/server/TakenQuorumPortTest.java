@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server of several whose quorum port another program has: it says so before it is elected. */
 @Timeout(60)
+@VerifyTier
 class TakenQuorumPortTest {
     @TempDir
     Path dir;

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /** Reports of TLS problems at startup, in a dry run, and in the log, warnings and metrics of a running server. */
 @Timeout(90)
+@VerifyTier
 class TlsOperationsTest {
     private static final String PLAINTEXT = "clientPort=0\nclientPortAddress=127.0.0.1\n";
     private static final String SECURE = "secureClientPort=0\nsecureClientPortAddress=127.0.0.1\n"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics and warnings for quotas and sequence counters. */
 @Timeout(30)
+@VerifyTier
 class TreeLimitsTest {
     private static final String QUOTA = "/zookeeper/quota";
 

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody copied a machine and left its id (ZAB-R30): the server that was there first goes on undisturbed. */
 @Timeout(120)
+@VerifyTier
 class TwoServersWithOneIdTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A server that waits says for what: each reason that keeps an ensemble from having a leader, on real sockets. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // each test waits three seconds for the first report
+@VerifyTier
 class WaitingServerTest {
     private static final String SAME_LINES = "; use the same server lines on all servers";
 

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.ForwardingFileSystem;
 import io.matriarch.storage.RealFileSystem;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the server neither renames, replaces nor deletes a file that it has open, which can fail on Windows. */
 @Timeout(60)
+@VerifyTier
 class WindowsFileRulesTest {
     @TempDir
     Path dir;

@@ -18,6 +18,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -54,7 +55,7 @@ final class Killers {
     }
 
     /** Runs everything once, while the probes are in place. */
-    List<Killer> measure(Pattern tests, int seeds) {
+    List<Killer> measure(Pattern tests, String tags, int seeds) {
         List<Killer> killers = new ArrayList<>();
         startNanos = cpuNanos();
         launcher.execute(
@@ -64,6 +65,7 @@ final class Killers {
                         .selectors(DiscoverySelectors.selectPackage("io.matriarch.sim"))
                         .filters(ClassNameFilter.includeClassNamePatterns(".*(" + tests + ").*"))
                         .filters(ClassNameFilter.excludeClassNamePatterns(EXCLUDED))
+                        .filters(TagFilter.includeTags(tags))
                         .build(),
                 new TestExecutionListener() {
                     @Override

@@ -62,6 +62,8 @@ public final class MutationRun {
                 "200",
                 "--tests",
                 "Test",
+                "--tags",
+                "any() | none()",
                 "--limit",
                 "10",
                 "--survivors-of",
@@ -127,7 +129,7 @@ public final class MutationRun {
         for (String name : classes) {
             define(name, Probes.insert(mutants.original(name), sample));
         }
-        List<String> rows = killers.measure(Pattern.compile(options.get("--tests")), number("--seeds")).stream()
+        List<String> rows = killers.measure(Pattern.compile(options.get("--tests")), options.get("--tags"), number("--seeds")).stream()
                 .map(killer -> killer.nanos() + "\t"
                         + HexFormat.of().formatHex(killer.reached().toByteArray()) + "\t" + killer.id())
                 .toList();

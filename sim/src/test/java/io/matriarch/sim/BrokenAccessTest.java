@@ -1,12 +1,14 @@
 package io.matriarch.sim;
 
 import io.matriarch.core.request.RequestDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.wire.client.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 /** Planted defects in ACLs (CLIENT-11) and in persistent watches (CLIENT-13). */
+@ReleaseTier
 class BrokenAccessTest {
     @Test
     void aReadWithoutPermissionIsCaught() {

@@ -1,6 +1,7 @@
 package io.matriarch.sim;
 
 import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.WorldParts;
 import net.bytebuddy.asm.Advice;
@@ -8,6 +9,7 @@ import net.bytebuddy.implementation.bytecode.assign.Assigner;
 import org.junit.jupiter.api.Test;
 
 /** The defects that elections with datagrams had in ZooKeeper, one by one (ELECTION-9.3). */
+@ReleaseTier
 class BrokenDatagramElectionsTest {
     private static void isCaught(Defect defect, ElectionAlgorithm algorithm) {
         defect.during(() -> DefectAssertions.inAnyRun()

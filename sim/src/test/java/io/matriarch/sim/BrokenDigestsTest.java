@@ -1,10 +1,12 @@
 package io.matriarch.sim;
 
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** Planted defects in the handling of digest mismatches (DISK-R17). */
+@ReleaseTier
 class BrokenDigestsTest {
     @Test
     void zooKeepersDigestsAreTakenForProof() {

@@ -3,12 +3,14 @@ package io.matriarch.sim;
 import io.matriarch.core.election.ElectionDefects;
 import io.matriarch.core.peer.PeerDefects;
 import io.matriarch.core.zab.learner.LearnerDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
 import org.junit.jupiter.api.Test;
 
 /** The defects of ELECTION-7.1 and ELECTION-7.2 that a server of ours could have, one by one. */
+@ReleaseTier
 class BrokenElectionsTest {
     /** ZOOKEEPER-131, ZOOKEEPER-480, ZOOKEEPER-569. */
     @Test

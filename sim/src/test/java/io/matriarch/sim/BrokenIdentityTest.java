@@ -1,10 +1,12 @@
 package io.matriarch.sim;
 
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** Planted defects in the handling of empty disks and standalone histories (ZAB-21 to ZAB-23). */
+@ReleaseTier
 class BrokenIdentityTest {
     private static DefectAssertions inLostDisks() {
         return DefectAssertions.in(Focus.LOST_DISKS)

@@ -1,11 +1,13 @@
 package io.matriarch.sim;
 
 import io.matriarch.core.zab.leader.LeaderDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** Defects that leave a healthy quorum without a leader for too long. */
+@ReleaseTier
 class BrokenLivenessTest {
     private static DefectAssertions exceedsTheBound(Focus focus) {
         return DefectAssertions.in(focus).by(Invariant.PROGRESS);

@@ -2,6 +2,7 @@ package io.matriarch.sim;
 
 import io.matriarch.core.election.ElectionDefects;
 import io.matriarch.core.peer.PeerDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * The defects of ELECTION-7.1 to ELECTION-7.3 that need servers which disagree about who votes, or which hear somebody who is no
  * member.
  */
+@ReleaseTier
 class BrokenMembersTest {
     /** ZOOKEEPER-764, ZOOKEEPER-2988: a vote for a server that does not vote, to our knowledge. */
     @Test

@@ -2,6 +2,7 @@ package io.matriarch.sim;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.RequestDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import net.bytebuddy.asm.Advice;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * Local sessions (ZAB-12), readers without a quorum (CLIENT-19) and the order on a link (CLIENT-16), each rule
  * broken.
  */
+@ReleaseTier
 class BrokenSessionsTest {
     /** The znode would outlive whoever made it: nobody but its server knows when the session ends. */
     @Test

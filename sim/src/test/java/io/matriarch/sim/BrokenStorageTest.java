@@ -2,6 +2,7 @@ package io.matriarch.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.CoverageCounters;
 import io.matriarch.sim.world.Fault;
@@ -12,6 +13,7 @@ import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /** Planted defects in the handling of damaged files and foreign histories (DISK-12, DISK-13, ZAB-20). */
+@ReleaseTier
 class BrokenStorageTest {
     @Test
     void correctServersSurviveDamagedFilesAndForeignHistories() {

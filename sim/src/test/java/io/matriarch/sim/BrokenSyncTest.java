@@ -3,12 +3,14 @@ package io.matriarch.sim;
 import io.matriarch.core.peer.PeerDefects;
 import io.matriarch.core.zab.leader.LeaderDefects;
 import io.matriarch.core.zab.learner.LearnerDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
 import org.junit.jupiter.api.Test;
 
 /** The defects of ZAB-17 that lie in what is proposed and in synchronization, one by one. */
+@ReleaseTier
 class BrokenSyncTest {
     /** Disables runtime checks that would stop the server before the simulator's own invariant is tested. */
     private static final Defect UNCHECKED =

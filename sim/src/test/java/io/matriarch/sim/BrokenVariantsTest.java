@@ -4,6 +4,7 @@ import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.quorum.MajorityVerifier;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.core.zab.leader.LeaderDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * The simulation bites: servers that are broken on purpose are caught within a stated number of seeds, by an invariant
  * that names the defect.
  */
+@ReleaseTier
 class BrokenVariantsTest {
     private static final WorldParts CORRECT = WorldParts.CORRECT;
 

@@ -2,11 +2,13 @@ package io.matriarch.sim;
 
 import io.matriarch.core.zab.leader.LeaderDefects;
 import io.matriarch.core.zab.learner.LearnerDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** The defects of ZAB-17 that a server of ours could have, one by one. */
+@ReleaseTier
 class BrokenZabTest {
     /** ZAB-D2, ZOOKEEPER-3911. */
     @Test

@@ -2,11 +2,13 @@ package io.matriarch.sim;
 
 import io.matriarch.core.election.ElectionTiming;
 import io.matriarch.core.zab.leader.LeaderDefects;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** What only an Apache server beside ours suffers from: the model of one notices (ZAB-17). */
+@ReleaseTier
 class MixedVariantsTest {
     /** ZAB-R6, ZAB-D6, ZOOKEEPER-4394. */
     @Test

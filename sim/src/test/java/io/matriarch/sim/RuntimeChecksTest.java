@@ -1,9 +1,11 @@
 package io.matriarch.sim;
 
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.check.Invariant;
 import org.junit.jupiter.api.Test;
 
 /** Runtime checks of the core that only a defect in a whole server can reach. */
+@ReleaseTier
 class RuntimeChecksTest {
     @Test
     void aRoleThatEndsWithAPendingAckStopsTheServer() {

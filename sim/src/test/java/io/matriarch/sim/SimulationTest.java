@@ -2,9 +2,12 @@ package io.matriarch.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.world.CoverageCounters;
 import io.matriarch.sim.world.Fault;
+import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.World;
 import io.matriarch.sim.world.WorldParts;
 import io.matriarch.sim.world.WorldResult;
@@ -12,20 +15,36 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+@VerifyTier
 class SimulationTest {
     private static final int SEEDS = 200;
+    /** Enough for one run of each focus. */
+    private static final int SMOKE_SEEDS = 32;
+
     private static final long DURATION_MILLIS = 10_000;
 
     /** The search: ZAB-18, ELECTION-8, CLIENT-16, in every world, then healing and progress. */
     @Test
+    @Smoke
+    void everyInvariantHoldsInEachFocus() {
+        assertThat(LongStream.rangeClosed(1, SMOKE_SEEDS).mapToObj(Focus::of)).contains(Focus.values());
+        assertInvariantsHold(1, SMOKE_SEEDS);
+    }
+
+    @Test
     void everyInvariantHoldsInTwoHundredWorlds() {
+        assertInvariantsHold(SMOKE_SEEDS + 1, SEEDS - SMOKE_SEEDS);
+    }
+
+    private static void assertInvariantsHold(long firstSeed, int seeds) {
         SimulationReport report = SimulationRunner.run(
-                SimulationOptions.of(SEEDS, 1).withDurationMillis(DURATION_MILLIS), SimulationProgress.NONE);
+                SimulationOptions.of(seeds, firstSeed).withDurationMillis(DURATION_MILLIS), SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
-        assertThat(report.seedsRun()).isEqualTo(SEEDS);
-        assertThat(report.acknowledgedWrites()).as("the worlds are not idle").isGreaterThan(SEEDS * 50L);
+        assertThat(report.seedsRun()).isEqualTo(seeds);
+        assertThat(report.acknowledgedWrites()).as("the worlds are not idle").isGreaterThan(seeds * 50L);
     }
 
     /** Where members change, a server that changes its role loses its clients, and those lose their local sessions. */

@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.matriarch.junit.VerifyTier;
 import jakarta.annotation.PostConstruct;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** An application does not start if an annotation would have no effect. */
+@VerifyTier
 class InvalidMethodsTest extends ApplicationFixture {
     static class FinalMethod {
         @LeaderOnly

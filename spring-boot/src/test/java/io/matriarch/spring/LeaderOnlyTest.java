@@ -7,6 +7,8 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +26,10 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests where guarded methods run, and what happens to them when leadership ends. */
+@VerifyTier
 class LeaderOnlyTest extends ApplicationFixture {
     @Test
+    @Smoke
     void runsOnTheLeaderOnly_withItsFencingToken() throws Exception {
         Candidacy rival = rival(path);
         awaitLeadership(rival);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.junit.VerifyTier;
 import jakarta.annotation.PreDestroy;
 import java.util.Arrays;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.MapPropertySource;
 
 /** Tests when an application joins and leaves its election, and which events it receives. */
+@VerifyTier
 class LifecycleTest extends ApplicationFixture {
     /** Initializes for as long as the test wants, after the session has connected. */
     static class Slow {

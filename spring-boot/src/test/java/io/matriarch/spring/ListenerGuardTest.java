@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.junit.VerifyTier;
 import jakarta.annotation.PreDestroy;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests the listeners and callbacks that Spring calls while the instance does not lead. */
+@VerifyTier
 class ListenerGuardTest extends ApplicationFixture {
     abstract static class Recording {
         @Autowired

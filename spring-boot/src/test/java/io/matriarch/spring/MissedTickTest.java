@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Tests how a new leader makes up for the {@code @Scheduled} calls that it skipped. */
+@VerifyTier
 class MissedTickTest extends ApplicationFixture {
     private static double skippedCalls(ConfigurableApplicationContext context) {
         return context.getBean(MeterRegistry.class)

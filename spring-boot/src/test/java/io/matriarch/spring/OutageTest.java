@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +19,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.util.FileSystemUtils;
 
 /** Tests that an application reports an outage of all three servers, and resumes its work afterward. */
+@VerifyTier
 class OutageTest extends ApplicationFixture {
     private TestEnsemble servers;
 

@@ -10,6 +10,7 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /** The {@code matriarch.candidate.*} properties, their metadata and their documentation. */
+@VerifyTier
 class PropertiesTest extends ApplicationFixture {
     private static final String PASSWORD = KeyStores.PASSWORD;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.ServiceInstance;
+import io.matriarch.junit.VerifyTier;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -16,6 +17,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Tests the warning about service registrations below {@code /services}. Each test has its own chroot. */
+@VerifyTier
 class RegistrationScanTest extends ApplicationFixture {
     private final String servers = ensemble.connectString() + path;
     private ZooKeeper client;

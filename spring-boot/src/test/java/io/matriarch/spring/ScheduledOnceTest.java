@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,6 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Jobs across several instances of an application. */
+@VerifyTier
 class ScheduledOnceTest extends ApplicationFixture {
     static class EverySecond {
         @Autowired
@@ -38,6 +41,7 @@ class ScheduledOnceTest extends ApplicationFixture {
     }
 
     @Test
+    @Smoke
     void eachScheduledTime_runsOnce_acrossAFailover() {
         ConfigurableApplicationContext first = run(application(EverySecond.class));
         eventually(() -> assertThat(journal.entries()).isNotEmpty());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.network.Link;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Runs each row of the manual's migration table with ShedLock and with its replacement. */
 @Tag("shedlock")
+@VerifyTier
 class ShedLockMigrationTest extends ApplicationFixture {
     private final LockProvider locks = new InMemoryLockProvider();
 

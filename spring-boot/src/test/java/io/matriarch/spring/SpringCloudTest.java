@@ -2,6 +2,7 @@ package io.matriarch.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.springframework.util.ClassUtils;
 
 /** Runs the starter together with Spring Cloud Zookeeper, which is on the class path only for the tests with this tag. */
 @Tag("spring-cloud")
+@VerifyTier
 class SpringCloudTest extends ApplicationFixture {
     private final String name = path.substring(1);
 

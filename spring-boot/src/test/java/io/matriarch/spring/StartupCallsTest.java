@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -29,6 +30,7 @@ import org.springframework.core.Ordered;
 import org.springframework.scheduling.annotation.Async;
 
 /** Tests guarded runners and startup listeners, which Spring calls before the instance can lead. */
+@VerifyTier
 class StartupCallsTest extends ApplicationFixture {
     private static final List<String> ALL_FORMS =
             List.of("singletons", "refreshed", "started", "runner", "ready", "ACCEPTING_TRAFFIC");

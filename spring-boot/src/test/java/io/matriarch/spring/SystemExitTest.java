@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.junit.VerifyTier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.CommandLineRunner;
@@ -14,6 +15,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.event.EventListener;
 
 /** {@code System.exit} never returns, so shutdown must not wait for its caller. Each application has its own process. */
+@VerifyTier
 class SystemExitTest extends ApplicationFixture {
     private static final int EXIT_CODE = 7;
 

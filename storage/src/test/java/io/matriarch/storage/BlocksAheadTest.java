@@ -2,6 +2,7 @@ package io.matriarch.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,6 +65,7 @@ class BlocksAheadTest {
     }
 
     @Test
+    @VerifyTier
     void smallGroupsBetweenLargeOnes_writeNoZeros_untilTheLargeOnesEnd() {
         Blocks blocks = new Blocks();
         StorageLane lane =

@@ -3,6 +3,7 @@ package io.matriarch.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.storage.MemoryFileSystem.Loss;
 import io.matriarch.storage.MemoryFileSystem.Stopped;
 import io.matriarch.wire.Zxid;
@@ -192,6 +193,7 @@ class CrashPointTest {
     }
 
     @Test
+    @VerifyTier
     void whereverTheMachineStopsWhatWasForcedIsThereAndNothingIsInvented() {
         long operations = operationsOfALife();
         assertThat(operations).isGreaterThan(100);
@@ -229,6 +231,7 @@ class CrashPointTest {
     }
 
     @Test
+    @VerifyTier
     void r6WhatRecoveryReportsAfterADeadProcessSurvivesADeadMachine() {
         long operations = operationsOfALife();
         for (long n = 1; n <= operations + 1; n++) {
@@ -242,6 +245,7 @@ class CrashPointTest {
     }
 
     @Test
+    @VerifyTier
     void afterAnyCrashTheServerGoesOnAppending() {
         long operations = operationsOfALife();
         for (long n = 1; n <= operations + 1; n++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
@@ -109,6 +110,7 @@ class LogRepairTest {
     }
 
     @Test
+    @VerifyTier
     void twoDamagedLogsRepairEachOther() {
         List<String> expected = Histories.recover(history()).history();
         for (int split = 1; split < 1 << 12; split += 7) {
@@ -216,6 +218,7 @@ class LogRepairTest {
     }
 
     @Test
+    @VerifyTier
     void aPowerLossAtAnyStepOfARepairLosesNothing() {
         MemoryFileSystem damaged = history();
         zero(damaged, 1);
@@ -241,6 +244,7 @@ class LogRepairTest {
     }
 
     @Test
+    @VerifyTier
     void aHoleLargerThanOneResponseIsFetchedInBatches() {
         MemoryFileSystem source = new MemoryFileSystem();
         StorageLane lane = Histories.open(source);

@@ -6,6 +6,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,6 +62,7 @@ class SynchronizationCostTest {
     }
 
     @Test
+    @VerifyTier
     void aTruncationReadsALongLogOnce() {
         AtomicLong readBytes = new AtomicLong();
         FileSystem counting = new ForwardingFileSystem(new MemoryFileSystem()) {
@@ -120,6 +122,7 @@ class SynchronizationCostTest {
     /** A truncated zxid is written again with another size, so that an outdated offset would be wrong. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
+    @VerifyTier
     void anyPositionIsFoundInAFewSteps_afterRollsTruncationsAndRestarts(long seed) {
         Random random = new Random(seed);
         MemoryFileSystem files = new MemoryFileSystem();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
@@ -109,6 +110,7 @@ class TornLogTest {
     }
 
     @Test
+    @VerifyTier
     void anyFlippedBitInTheLastRecordIsCorruptionAndNotATornWrite() {
         byte[] whole = log();
         for (int bit = startOf(4) * 8; bit < startOf(5) * 8; bit++) {
@@ -143,6 +145,7 @@ class TornLogTest {
     }
 
     @Test
+    @VerifyTier
     void aFlippedBitOfAnyPositionIsRefusedToo() {
         byte[] whole = log();
         for (int bit = startOf(2) * 8; bit < startOf(3) * 8; bit++) {
@@ -154,6 +157,7 @@ class TornLogTest {
     }
 
     @Test
+    @VerifyTier
     void aFlippedByteAmongZerosIsStillRefused() {
         MemoryFileSystem files = new MemoryFileSystem();
         StorageLane lane = Histories.open(files);

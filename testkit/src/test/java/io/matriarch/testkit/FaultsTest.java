@@ -3,6 +3,7 @@ package io.matriarch.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 
 /** What each fault does to servers and to Apache's client. */
+@VerifyTier
 class FaultsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int SHORT_SESSION_MILLIS = 3_000;

@@ -3,6 +3,7 @@ package io.matriarch.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No test connects to a running server, because a connection in TIME_WAIT would also keep its port. */
 @EnabledOnOs(OS.LINUX)
+@VerifyTier
 class PortReservationTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

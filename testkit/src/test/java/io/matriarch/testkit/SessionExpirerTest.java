@@ -2,6 +2,7 @@ package io.matriarch.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
+@VerifyTier
 class SessionExpirerTest {
     private static final String LOCK = "/lock";
     private static final String LEASE_NOTE = "lease";

@@ -2,11 +2,13 @@ package io.matriarch.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Measures what a test waits for its servers, and prints it; how busy the machine is decides too much to demand a bound. */
+@VerifyTier
 class StartTimeTest {
     private static final int WARM_UPS = 3;
     private static final int STARTS = 9;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -24,10 +26,12 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 
 /** Servers on real sockets and files, with Apache's client. */
+@VerifyTier
 class TestEnsembleTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
+    @Smoke
     void standaloneServerServesAndKeepsWhatItPromisedThroughAKill() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(1)) {
             try (Client client = Client.connect(ensemble.connectString())) {
@@ -49,6 +53,7 @@ class TestEnsembleTest {
     }
 
     @Test
+    @Smoke
     void sessionOutlivesAKilledServerAndItsEphemeralsStay() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(1);
                 Client client = Client.connect(ensemble.connectString())) {
@@ -84,6 +89,7 @@ class TestEnsembleTest {
     }
 
     @Test
+    @Smoke
     void watchFiresOnAnotherServersWrite() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3);
                 Client writer = Client.connect(ensemble.leader().connectString());
@@ -98,6 +104,7 @@ class TestEnsembleTest {
     }
 
     @Test
+    @Smoke
     void ensembleSurvivesTheLossOfEachLeaderInTurnAndLosesNothing() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3);
                 Client client = Client.connect(ensemble.connectString())) {
@@ -136,6 +143,7 @@ class TestEnsembleTest {
     }
 
     @Test
+    @Smoke
     void wholeEnsembleStopsAndComesBackWithItsData() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3)) {
             try (Client client = Client.connect(ensemble.connectString())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +16,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@VerifyTier
 class AdminClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"secret\nmore", "secret\n more", "secret\rmore"})

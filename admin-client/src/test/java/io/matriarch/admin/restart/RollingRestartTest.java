@@ -15,6 +15,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.wire.election.PeerState;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A rolling restart does the leader last and waits for synchronization. */
 @Timeout(120)
+@VerifyTier
 class RollingRestartTest {
     private static final long ZXID = 0x5_0000_2000L;
 

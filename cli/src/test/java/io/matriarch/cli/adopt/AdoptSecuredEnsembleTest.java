@@ -6,6 +6,7 @@ import io.matriarch.cli.check.CheckJson;
 import io.matriarch.cli.check.CheckText;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.ensemble.QuorumStores;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** The predictions of {@code adopt} and {@code server --check} for ensembles with quorum TLS or a whitelist. */
+@VerifyTier
 class AdoptSecuredEnsembleTest {
     private static QuorumStores stores;
 

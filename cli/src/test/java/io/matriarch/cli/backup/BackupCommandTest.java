@@ -11,6 +11,8 @@ import io.matriarch.backup.archive.LimitedVolume;
 import io.matriarch.cli.ensemble.StatusCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Zxid;
@@ -48,6 +50,7 @@ import picocli.CommandLine;
 
 /** Backs up in-process servers. */
 @Timeout(240)
+@VerifyTier
 class BackupCommandTest {
     private final Map<Integer, MatriarchServer> servers = new TreeMap<>();
     private final int adminPort = FreePorts.next();
@@ -70,6 +73,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Smoke
     void singleBackups_areCompletePrivateAndIncremental() throws Exception {
         startEnsemble(1, "");
         create(3);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.backup.archive.BackupManifest;
 import io.matriarch.cli.disk.PurgeCommand;
 import io.matriarch.cli.restore.RestoreCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
@@ -36,6 +37,7 @@ import picocli.CommandLine;
 
 /** Ordinary mistakes with a backup, which holds one snapshot for each of five runs. */
 @Timeout(240)
+@VerifyTier
 class BackupMistakesTest {
     private static final long DAY_MILLIS = 86_400_000;
 

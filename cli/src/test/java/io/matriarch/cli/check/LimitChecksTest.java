@@ -13,6 +13,7 @@ import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.Restriction;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Triggers each restriction, follows its way out, and compares the list with the manual. */
+@VerifyTier
 class LimitChecksTest {
     private static final String MEMBER = "initLimit=5\nsyncLimit=5\nserver.1=127.0.0.1:1:2\nserver.2=127.0.0.2:1:2\n";
 

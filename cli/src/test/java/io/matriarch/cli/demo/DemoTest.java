@@ -6,6 +6,8 @@ import io.matriarch.cli.Start;
 import io.matriarch.harness.await.Await;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The demo itself, with real servers. */
+@VerifyTier
 class DemoTest {
     @TempDir
     private Path directory;
@@ -34,6 +37,7 @@ class DemoTest {
     }
 
     @Test
+    @Smoke
     void allStepsComeTrue_andTheStoryTellsThem() {
         Path kept = directory.resolve("kept");
         assertThat(run("--keep", kept.toString())).as(out.toString()).isZero();

@@ -4,6 +4,7 @@ import static io.matriarch.cli.disk.Outcome.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.backup.archive.ApacheDirectory;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code log}, {@code snapshot} and {@code purge} for a server that has a dataLogDir. */
+@VerifyTier
 class SeparateLogDirectoryTest {
     @TempDir
     private Path root;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The guard kills the command when its owner dies, whether or not it can also close the session. */
 @Timeout(60)
+@VerifyTier
 class CommandGuardTest {
     /** Offers a TLS will, which a shell must reject, and a plaintext will, which it revokes. Then it starts a command and dies. */
     static final class Owner {

@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,6 +17,7 @@ import picocli.CommandLine;
 
 /** Settings of {@code matriarch elect} that can never work are refused at once, with what is allowed. */
 @Timeout(60)
+@VerifyTier
 class ElectCommandTest {
     @ParameterizedTest
     @CsvSource(

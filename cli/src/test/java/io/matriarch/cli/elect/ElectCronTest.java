@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.junit.VerifyTier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import picocli.CommandLine;
 
 /** {@code elect --cron} and {@code --no-wait}. Jobs catch up on past years, so that no test waits for a scheduled time. */
 @Timeout(120)
+@VerifyTier
 class ElectCronTest {
     private final ZonedDateTime newYear =
             ZonedDateTime.now(ZoneOffset.UTC).withDayOfYear(1).truncatedTo(ChronoUnit.DAYS);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code elect --http} without a command never cuts short a lease that it has reported. */
 @Timeout(120)
+@VerifyTier
 class ElectHttpLeaseTest {
     @RegisterExtension
     final ElectFixture fixture = new ElectFixture();

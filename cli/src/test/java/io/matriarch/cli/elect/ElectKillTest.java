@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All that the command of {@code elect} has started is gone before another instance leads, however the first one ended. */
 @Timeout(150)
+@VerifyTier
 class ElectKillTest {
     /**
      * Tells its own process and four more, none of which ends on SIGTERM: a child, a grandchild in a session of its own, one that

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code matriarch elect} as processes of its own, with signals, beside a server in this one. */
 @Timeout(120)
+@VerifyTier
 class ElectProcessTest {
     /** Says when it begins and when it is asked to end. */
     private static final String POLITE =

@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import static io.matriarch.cli.elect.ElectFixture.IDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signals, stops and exit codes of {@code elect} as a wrapper. */
 @Timeout(120)
+@VerifyTier
 class ElectSignalsTest {
     @RegisterExtension
     final ElectFixture fixture = new ElectFixture();

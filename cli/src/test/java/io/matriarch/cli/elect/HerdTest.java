@@ -6,6 +6,7 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** One death wakes one candidate, and costs as many requests among a thousand as among ten (CLIENT-20.1, step 3). */
 @Timeout(180)
+@VerifyTier
 class HerdTest {
     /** A long timeout, so that the second candidate's confirmations are rare. */
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(60);

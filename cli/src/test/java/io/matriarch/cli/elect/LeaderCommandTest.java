@@ -7,6 +7,7 @@ import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Member;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +30,7 @@ import picocli.CommandLine;
 
 /** {@code matriarch leader}. */
 @Timeout(90)
+@VerifyTier
 class LeaderCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.ClassicEnsemble;
 import io.matriarch.cli.explain.ExplainCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.testkit.TestEnsemble;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 
 /** The commands against ensembles whose server lines have no client addresses. */
 @Timeout(120)
+@VerifyTier
 class DiscoveryTest {
     @TempDir
     Path directory;

@@ -10,6 +10,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 
 /** Follows a full tree to ZooKeeper's client, the metrics, the status command and the console. */
 @Timeout(120)
+@VerifyTier
 class FullTreeTest {
     private static final MemoryBudget BUDGET = new MemoryBudget(256 << 20, 100_000);
 

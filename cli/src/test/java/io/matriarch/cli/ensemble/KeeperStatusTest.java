@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.harness.client.RawConnection;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.wire.Acl;
@@ -28,6 +29,7 @@ import picocli.CommandLine;
 
 /** The Keeper feature flags of real servers, as {@code ensemble status}, {@code ftfl} and {@code mntr} show them. */
 @Timeout(120)
+@VerifyTier
 class KeeperStatusTest {
     private static final ZnodeConfig KEEPER = ZnodeConfig.DEFAULT.withKeeper(true);
 

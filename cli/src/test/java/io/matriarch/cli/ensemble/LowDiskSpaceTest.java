@@ -6,6 +6,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.status.EnsembleOverview;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,6 +21,7 @@ import picocli.CommandLine;
 
 /** Follows a server-side warning to the status command and the console, with a threshold that every disk exceeds. */
 @Timeout(120)
+@VerifyTier
 class LowDiskSpaceTest {
     private static final String THRESHOLD = "matriarch.diskWarnPercent";
 

@@ -2,6 +2,7 @@ package io.matriarch.cli.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import picocli.CommandLine;
 
 /** The commands against real servers. */
 @Timeout(120)
+@VerifyTier
 class StatusCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

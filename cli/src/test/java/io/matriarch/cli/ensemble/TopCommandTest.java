@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.wire.client.Request;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @Timeout(120)
+@VerifyTier
 class TopCommandTest {
     private final StringWriter out = new StringWriter();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Timeout(30)
+@VerifyTier
 class VerifyCommandTest {
     @TempDir
     private Path directory;

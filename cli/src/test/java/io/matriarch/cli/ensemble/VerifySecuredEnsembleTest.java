@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 
 /** {@code ensemble verify} against an in-process ensemble that requires TLS and SASL on its quorum ports. */
 @Timeout(120)
+@VerifyTier
 class VerifySecuredEnsembleTest {
     private static final String JAAS = "java.security.auth.login.config";
     private static final List<MatriarchServer> SERVERS = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.matriarch.cli.explain;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import picocli.CommandLine;
 
 /** The command against real servers, which elect, die and come again. */
 @Timeout(120)
+@VerifyTier
 class ExplainCommandTest {
     @TempDir
     Path directory;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.backup.archive.ApacheDirectory;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.core.session.SessionRules;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Timeout(180)
+@VerifyTier
 class HistoryCommandTest {
     private final List<ZooKeeper> clients = new ArrayList<>();
     private TestEnsemble ensemble;

@@ -6,6 +6,7 @@ import io.matriarch.backup.archive.WrittenHistory;
 import io.matriarch.cli.Main;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Lists a history in a new JVM with the heap of one server. {@code -Dmatriarch.history.transactions=1000000} runs the documented size, on a
  * tree with as many znodes.
  */
+@VerifyTier
 class LargeHistoryTest {
     private static final int SIZE = Integer.getInteger("matriarch.history.transactions", 3_000);
     private static final int SUBTREE = 1_000;

@@ -3,6 +3,7 @@ package io.matriarch.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.recover.Site.Run;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recoveries of server 1, which stopped while its ensemble was growing to four voters. */
 @Timeout(180)
+@VerifyTier
 class PendingMembersRecoveryTest {
     @TempDir
     Path directory;

@@ -12,6 +12,7 @@ import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.recover.Site.Run;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.terminal.InterruptNotice;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -36,6 +37,7 @@ import picocli.CommandLine;
 
 /** Recoveries of in-process servers. FormerMemberFaults in compat adds real processes and ZooKeeper servers. */
 @Timeout(180)
+@VerifyTier
 class RecoverCommandTest {
     private static final String RECOVER_HINT = "matriarch.recoverHintSeconds";
 

@@ -22,6 +22,8 @@ import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.KeyStores;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.storage.NewDataDirectory;
@@ -53,6 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
+@VerifyTier
 class DatabaseRestoreTest {
     @TempDir
     private Path directory;
@@ -168,6 +171,7 @@ class DatabaseRestoreTest {
     }
 
     @Test
+    @Smoke
     void backupRestoresASubtree_unlessItIsTruncatedOrIncomplete() throws Exception {
         Path backup = directory.resolve("backup");
         try (TestEnsemble ensemble = TestEnsemble.builder()
@@ -341,6 +345,7 @@ class DatabaseRestoreTest {
     }
 
     @Test
+    @Smoke
     void dataDir_startsThreeServers_andASecondRestoreGetsAHigherEpoch() throws Exception {
         Path first = directory.resolve("first");
         restore("--from", source, "--at", point, "--data-dir", first, "--epoch", 8)

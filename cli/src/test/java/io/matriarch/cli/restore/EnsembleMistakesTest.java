@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that reach the wrong ensemble, or more of the right one than was intended. */
 @Timeout(180)
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
+@VerifyTier
 class EnsembleMistakesTest {
     @TempDir
     private Path directory;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.matriarch.backup.archive.WrittenHistory;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures a subtree restore in a new JVM. {@code -Dmatriarch.restore.znodes=1000000} runs the documented size. */
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
+@VerifyTier
 class LargeRestoreTest {
     private static final int ZNODES = Integer.getInteger("matriarch.restore.znodes", 3_000);
     private static final int SUBTREE = 1_000;

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.ensemble.StatusCommand;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A long wait for old leases is predicted, named by the commands that it blocks, and can be ended. */
 @Timeout(120)
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
+@VerifyTier
 class LeaseWaitInProgressTest {
     private static final int SESSION_MILLIS = 1_800_000;
     private static final String LENGTH = SESSION_MILLIS + " ms";

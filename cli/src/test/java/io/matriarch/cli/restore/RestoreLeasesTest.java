@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.LeaseWait;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.testkit.TestEnsemble;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A restore lets the leases of the former sessions run out. */
 @Timeout(120)
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
+@VerifyTier
 class RestoreLeasesTest {
     private static final int SESSION_MILLIS = 4_000;
     private static final String[] LIMITS = {"minSessionTimeout=" + SESSION_MILLIS, "maxSessionTimeout=" + SESSION_MILLIS

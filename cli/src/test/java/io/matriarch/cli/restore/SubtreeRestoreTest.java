@@ -16,6 +16,7 @@ import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.wire.Zxid;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@VerifyTier
 class SubtreeRestoreTest {
     private static final List<ACL> OWNER_ONLY =
             List.of(new ACL(ZooDefs.Perms.ALL, new Id("digest", "app:unknownHash=")));

@@ -18,6 +18,7 @@ import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.restore.Restores.Outcome;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.wire.Zxid;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mistakes in a subtree that an application uses, undone with the command that {@code history} prints. */
 @Timeout(180)
+@VerifyTier
 class UndoTest {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 

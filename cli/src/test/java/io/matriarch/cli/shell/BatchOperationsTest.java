@@ -10,6 +10,7 @@ import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.StreamInterceptor;
 import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.client.OpCode;
 import java.io.DataInputStream;
@@ -37,6 +38,7 @@ import picocli.CommandLine;
 
 /** The shell on a server with Keeper's operations, compared with one without them. */
 @Timeout(180)
+@VerifyTier
 class BatchOperationsTest {
     private static TestEnsemble plain;
     private static TestEnsemble keeper;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.backup.subtree.SubtreeException;
 import io.matriarch.cli.terminal.ProgressLine;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Matriarch
+@VerifyTier
 class ExportImportTest {
     private static final String OPEN =
             "\"data\":\"x\",\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":\"cdrwa\"}]";

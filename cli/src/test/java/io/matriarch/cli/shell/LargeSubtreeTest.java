@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.PartialListing;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code du} and {@code deleteall} on a full tree, and while other clients write. */
 @Timeout(120)
+@VerifyTier
 class LargeSubtreeTest {
     private TestEnsemble server;
     private ZooKeeper client;

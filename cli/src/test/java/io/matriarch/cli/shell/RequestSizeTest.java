@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.PrintWriter;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the shell refuses to send is what a server would not take, to the byte. */
 @Matriarch
+@VerifyTier
 class RequestSizeTest {
     private static final int LIMIT = 1_048_575;
     /** Of a set of /big: header, lengths, path and version. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.ByteArrayInputStream;
@@ -23,6 +24,7 @@ import picocli.CommandLine;
 
 /** The command as it is started: commands from arguments and from a pipe, exit codes, JSON. */
 @Matriarch
+@VerifyTier
 class ShellCommandTest {
     private static final String NOBODY = "127.0.0.1:1";
 

@@ -3,6 +3,7 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.BufferedReader;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a terminal adds: completion, news between commands, no control characters. */
 @Matriarch
+@VerifyTier
 class ShellPartsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

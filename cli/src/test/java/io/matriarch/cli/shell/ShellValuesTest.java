@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
 import java.io.BufferedReader;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks with generated values that the shell stores what was typed, or reports why it does not. */
 @Matriarch
+@VerifyTier
 class ShellValuesTest {
     private static final int VALUES = Integer.getInteger("shell.values", 150);
     private static final List<String> SPECIAL = List.of(

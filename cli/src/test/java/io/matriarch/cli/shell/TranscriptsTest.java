@@ -3,6 +3,8 @@ package io.matriarch.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What the shell says to each command, on a server of ours: src/test/resources/shell. {@code -Dmatriarch.rewrite=true} writes down
  * what it says now; the diff is then to be reviewed. The test ShellOnApacheTest in compat has Apache's server say the same.
  */
+@VerifyTier
 class TranscriptsTest {
     static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/shell"))) {
@@ -27,6 +30,7 @@ class TranscriptsTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @Smoke
     void shellSaysWhatIsWrittenDown(Path file) throws Exception {
         Transcript transcript = Transcript.read(file);
         String happened;

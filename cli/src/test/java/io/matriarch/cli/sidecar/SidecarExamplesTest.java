@@ -7,6 +7,7 @@ import io.matriarch.cli.Main;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lints the clients in {@code examples}, and runs each as real processes. A language that is not installed is skipped. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@VerifyTier
 class SidecarExamplesTest {
     private static final Path EXAMPLES = Path.of("..", "examples").toAbsolutePath();
     private static final int MISSING_TOOL = 77;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The streaming API, with a real server and real sockets. */
 @Timeout(90)
+@VerifyTier
 class SidecarServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 

@@ -3,9 +3,11 @@ package io.matriarch.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import org.junit.jupiter.api.Test;
 
 /** What a signal may meet at any moment, told by a process that ends. */
+@VerifyTier
 class ShutdownHooksTest {
     private static final Thread HOOK = new Thread(() -> {});
 

@@ -10,6 +10,7 @@ import io.matriarch.candidate.LastWill;
 import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import picocli.CommandLine;
 
 /** The service closes the sessions of connections that end, and no others. */
 @Timeout(60)
+@VerifyTier
 class WitnessServiceTest {
     @TempDir
     private Path directory;

@@ -10,6 +10,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client port over real sockets, with a recorder in the core's place (CLIENT-2 and CLIENT-17, SURFACE-3.1). */
 @SuppressWarnings("deprecation") // covers an implementation of Answers that provides only figures()
+@VerifyTier
 class ClientPortTest {
     @TempDir
     Path dir;

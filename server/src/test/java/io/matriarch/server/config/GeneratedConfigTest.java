@@ -2,6 +2,7 @@ package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.InputMutator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spoiled configurations are read or refused with a reason, and no password is quoted. Lines with paths and hosts of others are not among them. */
+@VerifyTier
 class GeneratedConfigTest {
     private static final String PASSWORD = "qJ7-hidden";
     private static final Pattern LABEL_AND_PASSWORD =

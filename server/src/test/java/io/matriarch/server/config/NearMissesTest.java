@@ -3,6 +3,7 @@ package io.matriarch.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ class NearMissesTest {
                 "quorum.auth.serverRequireSasl=true",
                 "ensembleAuthName=east"
             })
+    @ReleaseTier
     void everyKindOfMistakeIsRefused(String setting) throws IOException {
         String key = setting.substring(0, setting.indexOf('='));
         String rest = setting.substring(key.length());

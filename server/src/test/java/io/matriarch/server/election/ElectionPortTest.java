@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.Event;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.AddressBook;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Server 2 of 1, 2 and 3 on real sockets; the tests play the peers (ELECTION-1). */
+@VerifyTier
 class ElectionPortTest {
     private static final ServerId THREE = new ServerId(3);
     private static final long V1 = -65_536;

@@ -3,6 +3,7 @@ package io.matriarch.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks the limits on the memory of all requests and responses together, over real sockets. */
 @Timeout(60)
+@VerifyTier
 class HttpMemoryTest {
     private static final int MAX_BODY_BYTES = 100_000;
     private static final int LARGE_BYTES = 20_000_000;

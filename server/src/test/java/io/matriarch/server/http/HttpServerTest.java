@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.link.Gate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Requests, good and bad, over real sockets (RFC 9112). */
 @Timeout(30)
+@VerifyTier
 class HttpServerTest {
     private static final String HOST = "127.0.0.1";
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Dialling a server at one or several addresses (ELECTION-1.7 and ELECTION-7.1: 822, 2171; ZAB-2.1). */
 @Timeout(30)
+@VerifyTier
 class DiallerTest {
     private final Transport transport = new Transport("test-dialler");
     private final Map<String, InetAddress> meanings = new ConcurrentHashMap<>();

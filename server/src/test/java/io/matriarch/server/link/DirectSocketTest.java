@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A connection past Netty's channels: nothing is lost, mixed up or left open. */
 @Timeout(30)
+@VerifyTier
 class DirectSocketTest {
     private static final int TIMEOUT_MILLIS = 10_000;
 

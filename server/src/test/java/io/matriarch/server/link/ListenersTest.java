@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Where a port of ours listens (ELECTION-1.5 and ELECTION-7.1: 2171, 3320, 3084). */
 @Timeout(30)
+@VerifyTier
 class ListenersTest {
     private final Transport transport = new Transport("test-listeners");
     private final AtomicReference<InetAddress> meaning = new AtomicReference<>();

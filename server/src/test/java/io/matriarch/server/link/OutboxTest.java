@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a link sends arrives whole and in order, whichever way it takes. */
 @Timeout(30)
+@VerifyTier
 class OutboxTest {
     private static final int DIAL_MILLIS = 2_000;
 

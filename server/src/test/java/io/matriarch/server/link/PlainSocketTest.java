@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What goes past Netty's pipeline is as safe as what goes through it. */
 @Timeout(30)
+@VerifyTier
 class PlainSocketTest {
     private static final int DIAL_MILLIS = 2_000;
 

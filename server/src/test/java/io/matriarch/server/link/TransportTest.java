@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The end of an event loop: it leaves no socket behind, in a process that goes on. */
 @Timeout(30)
+@VerifyTier
 class TransportTest {
     private static final int DIAL_MILLIS = 2_000;
 

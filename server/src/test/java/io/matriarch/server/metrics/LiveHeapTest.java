@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the ledger with the live heap that the JVM measures. */
+@VerifyTier
 class LiveHeapTest {
     @ParameterizedTest
     @ValueSource(

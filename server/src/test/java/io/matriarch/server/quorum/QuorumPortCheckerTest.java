@@ -3,6 +3,7 @@ package io.matriarch.server.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Loopback;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.link.Listener;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Transport;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Whether a server knows before an election that nobody could connect to it. */
+@VerifyTier
 class QuorumPortCheckerTest {
     private static final int SOON_MILLIS = 5;
     private static final int NEVER_MILLIS = 60_000;

@@ -8,6 +8,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.LinkTable;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The quorum port over real sockets, with a recorder in the core's place (ZAB-2.1, ZAB-3 and ZAB-9). */
+@VerifyTier
 class QuorumPortTest {
     private static final QuorumPacket PACKET =
             QuorumPacket.of(PacketType.PROPOSAL, 0x100000001L, Bytes.wrap(new byte[] {1, 2, 3}));

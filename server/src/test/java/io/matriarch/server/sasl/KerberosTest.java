@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.harness.kerberos.KerberosRealm;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kerberos between servers (ELECTION-1.10, ZAB-2.3, SURFACE-8.4), with a KDC in this JVM. */
 @Timeout(60)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@VerifyTier
 class KerberosTest {
     @TempDir
     static Path dir;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
 import io.matriarch.server.link.RecordedEvents;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** SASL between servers: all combinations of the two sides' settings on both ports (ELECTION-1.10). */
 @Timeout(60)
+@VerifyTier
 class PeerSaslTest {
     private static final QuorumPacket PACKET = QuorumPacket.of(PacketType.PROPOSAL, 1, Bytes.wrap(new byte[] {1, 2}));
     private static final Map<String, String> USERS = Map.of("zoe", "secret");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** TLS on the ports between servers (ELECTION-1.9, ZAB-2.2), with the JDK's sockets as the other side. */
 @Timeout(60)
+@VerifyTier
 class PeerTlsTest {
     private static final QuorumPacket PACKET =
             QuorumPacket.of(PacketType.PROPOSAL, 0x100000001L, Bytes.wrap(new byte[300]));

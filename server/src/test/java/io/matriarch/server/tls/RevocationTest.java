@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ssl.quorum.crl and ssl.quorum.ocsp (SURFACE-9): a certificate that its issuer took back opens nothing. */
 @Timeout(60)
+@VerifyTier
 class RevocationTest {
     private static final QuorumPacket PACKET = QuorumPacket.of(PacketType.PROPOSAL, 1, Bytes.EMPTY);
 

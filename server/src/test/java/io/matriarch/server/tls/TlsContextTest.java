@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.QuorumTls.ClientAuth;
@@ -266,6 +267,7 @@ class TlsContextTest {
 
     /** Follows "Rotating a CA" in docs/security.md, one server at a time. */
     @Test
+    @VerifyTier
     void serversCanConnectThroughoutTheRotationOfTheirCa() throws Exception {
         TlsContext outsider = forPeers();
         List<TlsContext> servers = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.world.SlowProcessorsTest.Loaded;
 import io.matriarch.wire.election.PeerState;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>{@code -Dmatriarch.losses=20} takes as many losses for each row; the figures go to standard output.
  */
+@VerifyTier
 class CutOffLeaderTest {
     private static final long MILLI = 1_000_000;
     private static final int LOSSES = Integer.getInteger("matriarch.losses", 7);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.election.PeerState;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>{@code -Dmatriarch.elections=1000} sets the number of runs for each row. The counts go to standard output.
  */
+@VerifyTier
 class DeclaredLeadersTest {
     private static final long MILLI = 1_000_000;
     private static final int RUNS = Integer.getInteger("matriarch.elections", 50);

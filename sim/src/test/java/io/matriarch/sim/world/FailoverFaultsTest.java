@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.world.FailoverTrial.Injection;
 import io.matriarch.sim.world.FailoverTrial.Message;
 import io.matriarch.sim.world.FailoverTrial.Setup;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects every {@link FailoverFault} at every message of a failover, with the default timeouts. See "Faults during a failover" in
  * docs/testing.md. {@code -Dmatriarch.seeds=N} runs all setups with N seeds.
  */
+@ReleaseTier
 class FailoverFaultsTest {
     private static final int SEEDS = Integer.getInteger("matriarch.seeds", 0);
     private static final long GOAL_MILLIS = 2_000;

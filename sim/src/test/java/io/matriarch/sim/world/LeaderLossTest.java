@@ -3,6 +3,7 @@ package io.matriarch.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ class LeaderLossTest {
         "5, 4, 42, 300",
         "5, 5, 38, 38"
     })
+    @VerifyTier
     void clause6_4(int servers, int ours, int medianMillis, int p95Millis) {
         Losses losses = new Losses(new ArrayList<>(), new ArrayList<>());
         for (int seed = 1; losses.all.size() < LOSSES; seed++) {

@@ -3,6 +3,7 @@ package io.matriarch.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.ReleaseTier;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Zxid;
 import java.util.List;
@@ -21,6 +22,7 @@ class ProtocolAwareRecoveryTest {
     private static final int COMBINATIONS = 1 << (SERVERS * RECORDS);
 
     @Test
+    @ReleaseTier
     void everyRecoverableCombinationRecoversAndEveryOtherIsRefused() {
         int recovered = 0;
         for (int combination = 0; combination < COMBINATIONS; combination++) {
@@ -31,6 +33,7 @@ class ProtocolAwareRecoveryTest {
     }
 
     @Test
+    @ReleaseTier
     void recordsOnBothSidesOfAnEpochChangeRecoverToo() {
         for (int combination = 0; combination < COMBINATIONS; combination += 5) {
             recovers(combination, true);

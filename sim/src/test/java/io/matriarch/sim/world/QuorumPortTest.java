@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.check.Invariant;
@@ -147,6 +148,7 @@ class QuorumPortTest {
     /** For each set of servers that cannot follow the one that all would elect, and each thing that can be wrong. */
     @ParameterizedTest
     @CsvSource({"3, false", "5, false", "3, true", "5, true"})
+    @VerifyTier
     void whoeverCannotFollowItALeaderIsFoundInTime(int servers, boolean isNextElection) {
         for (Trouble trouble : Trouble.values()) {
             for (int set = 1; set < 1 << (servers - 1); set++) {

@@ -6,6 +6,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Zxid;
@@ -109,6 +110,7 @@ class RestorationTest {
     /** An fsync takes one millisecond times the factor. */
     @ParameterizedTest
     @CsvSource({"300, true", "1000, true", "1000, false"})
+    @VerifyTier
     void slowFsyncsDoNotCostTheLeaderItsQuorum(int factor, boolean isEveryDiskSlow) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             ScriptedWorld world = started(seed, Map.of(), DEFAULT_TICK_MILLIS);

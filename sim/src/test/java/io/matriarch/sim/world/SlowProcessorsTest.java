@@ -3,6 +3,7 @@ package io.matriarch.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.Defect;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>{@code -Dmatriarch.minutes=60} lives through so many minutes for each row; the figures go to standard output.
  */
+@VerifyTier
 class SlowProcessorsTest {
     private static final long MILLI = 1_000_000;
     private static final int TICK_MILLIS = 1_000;

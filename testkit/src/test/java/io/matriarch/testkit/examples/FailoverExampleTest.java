@@ -2,6 +2,7 @@ package io.matriarch.testkit.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.junit.Matriarch;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The examples of docs/testkit.md: what is shown there is between the marks here. */
+@VerifyTier
 class FailoverExampleTest {
 
     // page: annotation

@@ -3,6 +3,7 @@ package io.matriarch.testkit.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +26,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs small test classes as JUnit would, and looks at the ensembles they got. */
+@VerifyTier
 class MatriarchExtensionTest {
     private static final Set<TestEnsemble> GIVEN = new LinkedHashSet<>();
     private static final List<String> RUN = new ArrayList<>();

@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** How the two ends of a connection through a relay part. */
 @Timeout(30)
+@VerifyTier
 class RelayedConnectionTest {
     /** Less than the time after which nobody is waited for any more. */
     private static final int MOST_MILLIS = 1_000;

@@ -14,6 +14,7 @@ import io.matriarch.harness.load.LoadClient;
 import io.matriarch.harness.load.LoadResult;
 import io.matriarch.harness.load.Outage;
 import io.matriarch.harness.load.OutageProbe;
+import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The load client must do what it counts: the server's own counters and tree are the witnesses. */
+@ReleaseTier
 class LoadClientTest {
     private static final Duration BOUND = Duration.ofSeconds(20);
 

@@ -10,6 +10,7 @@ import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.load.RequestGenerator;
 import io.matriarch.harness.load.ShortSession;
 import io.matriarch.harness.load.Swarm;
+import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a swarm says that it did, Apache's server must have seen. */
+@ReleaseTier
 class SwarmTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final int CLIENTS = 20;

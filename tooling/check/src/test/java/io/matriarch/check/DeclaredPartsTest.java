@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the real list of parts, so that a stale name fails the build and not the nightly run. */
+@VerifyTier
 class DeclaredPartsTest {
     private final List<Part> parts;
 

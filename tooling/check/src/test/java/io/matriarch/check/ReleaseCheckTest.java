@@ -4,6 +4,7 @@ import static io.matriarch.check.FakeRepository.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.check.FakeRepository.Run;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
+@VerifyTier
 class ReleaseCheckTest {
     @TempDir
     Path directory;

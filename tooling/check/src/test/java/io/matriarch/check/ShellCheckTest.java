@@ -4,6 +4,7 @@ import static io.matriarch.check.FakeRepository.PROJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Lints the scripts that check and publish a release. */
+@VerifyTier
 class ShellCheckTest {
     @Test
     void releaseScriptsHaveNoFindings() throws Exception {

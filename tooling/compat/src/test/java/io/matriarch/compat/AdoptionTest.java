@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.util.Collections;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The steps of {@code matriarch adopt} for a server that stands alone; {@code AdoptionMatrix} has an ensemble. */
 @Timeout(240)
+@VerifyTier
 class AdoptionTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

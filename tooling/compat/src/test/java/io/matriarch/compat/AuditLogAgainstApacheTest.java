@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * beside it (SURFACE-7).
  */
 @Timeout(120)
+@VerifyTier
 class AuditLogAgainstApacheTest {
     private static final String LOGGER = "Slf4jAuditLogger";
     private static final byte[] DATA = {1};

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** ZooKeeper's client in C hears the same from our server as from Apache's. Skipped where Debian's zookeeper-bin is missing. */
 @Timeout(120)
+@VerifyTier
 class CClientTest {
     private static final Path CLIENT = Path.of("/usr/lib/zookeeper/bin/cli_mt");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The story that {@code bin/matriarch demo} tells, with real server processes. */
 @Timeout(90)
+@VerifyTier
 class CandidateElectionTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.of(3);

@@ -6,6 +6,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.TlsSetup;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Apache's client over TLS comes to the same at our server as at Apache's, whatever certificate is shown (CLIENT-18). */
 @Timeout(240)
+@VerifyTier
 class ClientTlsTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -2,6 +2,7 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.testkit.curator.InstanceSpec;
 import io.matriarch.testkit.curator.TestingCluster;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The test kit under real Curator, in the place of Curator's own test servers. */
 @Timeout(120)
+@VerifyTier
 class CuratorTestServersTest {
     private static final int SESSION_MILLIS = 6_000;
 

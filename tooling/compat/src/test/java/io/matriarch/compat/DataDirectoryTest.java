@@ -6,6 +6,7 @@ import io.matriarch.compat.SharedDirectory.Handover;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One data directory goes back and forth between ours and Apache's server (DISK-2, DISK-5). */
 @Timeout(90)
+@VerifyTier
 class DataDirectoryTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

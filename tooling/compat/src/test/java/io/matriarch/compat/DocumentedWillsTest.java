@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.matriarch.harness.ensemble.Installation;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, its ephemeral znode is gone long before its session would end.
  */
 @Timeout(120)
+@VerifyTier
 class DocumentedWillsTest {
     private static final Path C_HEADER = Path.of("/usr/include/zookeeper/zookeeper.h");
     private static final String SESSION_MILLIS = "40000";

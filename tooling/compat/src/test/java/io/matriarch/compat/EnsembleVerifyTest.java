@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code bin/matriarch ensemble verify} at ensembles of both sides: it says "equal" under load, and where not. */
 @Timeout(120)
+@VerifyTier
 class EnsembleVerifyTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -7,6 +7,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The same floods come to Apache's server and to ours, with the same settings: the same clients are refused (CLIENT-17). */
 @Timeout(120)
+@VerifyTier
 class FloodsAgainstApacheTest {
     private static final int HANDSHAKE_BYTES = 45;
     private static final int TOKENS = 5;

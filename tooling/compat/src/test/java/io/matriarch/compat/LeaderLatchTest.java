@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Curator's LeaderLatch, unmodified, with three participants (CLIENT-20.3). */
 @Timeout(90)
+@VerifyTier
 class LeaderLatchTest {
     private static final String PATH = "/service/latch";
 

@@ -7,6 +7,7 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.LockLayout;
 import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks with a {@link LockLayout} and the real locks of Curator and kazoo exclude each other, in both directions. */
 @Timeout(120)
+@VerifyTier
 class LockLayoutTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.of(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The operator's commands on an ensemble of two of our servers and one of Apache's, which leads at first. */
 @Timeout(180)
+@VerifyTier
 class MixedEnsembleExplainedTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

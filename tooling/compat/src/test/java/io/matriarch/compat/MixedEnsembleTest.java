@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ours and Apache's servers in one ensemble, in both majorities, each leading in its turn. */
 @Timeout(120)
+@VerifyTier
 class MixedEnsembleTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -6,6 +6,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The keys of {@code mntr} beside those of a ZooKeeper server that runs: each is there, with a value of the same kind, or the
  * manual says why not.
  */
+@VerifyTier
 class MonitorKeysTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 

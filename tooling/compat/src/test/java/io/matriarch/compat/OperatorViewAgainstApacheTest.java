@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * All that ZooKeeper 3.9.5 tells operators in each role, against what ours tells in the same one. What is missing on purpose stands in
  * the manual with the reason; what stands there needlessly is a failure too.
  */
+@VerifyTier
 class OperatorViewAgainstApacheTest {
     private static final Path LIBRARY = Path.of("target", "apache-admin");
     private static final Duration BOUND = Duration.ofMinutes(3);

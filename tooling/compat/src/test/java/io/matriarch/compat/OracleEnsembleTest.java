@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** ELECTION-3.9 with Apache's server as the other one: each of two goes on alone when its file says so. */
 @Timeout(240)
+@VerifyTier
 class OracleEnsembleTest {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final String FILE = "mastership";

@@ -6,6 +6,7 @@ import io.matriarch.compat.Verdict.Check;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every check of the matrix reports the fault that is planted for it, by its name, and nothing else. */
 @Timeout(90)
+@VerifyTier
 class PlantedFaultsTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

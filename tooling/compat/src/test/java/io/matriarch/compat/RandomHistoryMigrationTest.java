@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * rolling migration must then keep serving and keep every znode. {@code -Dmatriarch.seeds=N} runs more and longer histories.
  */
 @Timeout(300)
+@VerifyTier
 class RandomHistoryMigrationTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -8,6 +8,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.ServerStatus;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * as a participant, and the files that one flavor wrote are what the other starts from.
  */
 @Timeout(240)
+@VerifyTier
 class ReconfigTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

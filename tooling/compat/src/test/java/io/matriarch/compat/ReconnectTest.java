@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a client that lost its server finds when it is back: CLIENT-10.3, CLIENT-13.7. */
 @Timeout(60)
+@VerifyTier
 class ReconnectTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.of(3);

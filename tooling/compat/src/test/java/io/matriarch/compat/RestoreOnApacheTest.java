@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code matriarch restore} from the files of a ZooKeeper server, into that server. */
 @Timeout(180)
+@VerifyTier
 class RestoreOnApacheTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

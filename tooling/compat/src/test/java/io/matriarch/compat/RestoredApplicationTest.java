@@ -14,6 +14,7 @@ import io.matriarch.candidate.TreeWatch;
 import io.matriarch.candidate.WorkQueue;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletes the subtree of a running application that uses every recipe, and undoes that with the command that {@code history} prints. */
 @Timeout(400)
+@VerifyTier
 class RestoredApplicationTest {
     private static final Duration BOUND = Duration.ofSeconds(90);
     private static final Duration SHORT = Duration.ofMillis(200);

@@ -2,6 +2,7 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An epoch ends among servers of ours; beside Apache's it does in {@link RollOverMatrix}. */
 @Timeout(180)
+@VerifyTier
 class RollOverTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.KeptZnode;
 import io.matriarch.candidate.ServiceDirectory;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Services that register with Curator's x-discovery see ours, and ours see them. */
 @Timeout(90)
+@VerifyTier
 class ServiceDirectoryTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.of(1);

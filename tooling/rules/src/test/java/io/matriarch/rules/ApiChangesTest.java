@@ -3,6 +3,7 @@ package io.matriarch.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants changes in a small API to show that {@link PublicApiTest} would reject them. */
+@VerifyTier
 class ApiChangesTest {
     private static final String ORIGINAL = """
             package io.matriarch.server;

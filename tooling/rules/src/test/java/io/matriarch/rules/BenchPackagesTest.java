@@ -5,9 +5,11 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.matriarch.junit.VerifyTier;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the boundaries between the packages of the benchmarks. */
+@VerifyTier
 class BenchPackagesTest {
     @Test
     void rootPackage_hasOnlyTheEntryPoint() {

@@ -11,12 +11,14 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.matriarch.junit.VerifyTier;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The boundaries inside the candidate library: facades on top, then the recipes, then the session. */
+@VerifyTier
 class CandidatePackagesTest {
     private static final String ROOT = "io.matriarch.candidate";
     private static final String PREFIX = ROOT + ".internal.";

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget.MethodCallTarget;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
+import io.matriarch.junit.VerifyTier;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /** The JVM's common pool may have only two threads, and an application that embeds Matriarch can occupy both. */
+@VerifyTier
 class CommonPoolTest {
     @Test
     void librariesAndCommands_nameTheExecutorOfEachTask() {

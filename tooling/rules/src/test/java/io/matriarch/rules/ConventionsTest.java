@@ -3,12 +3,14 @@ package io.matriarch.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Checks the naming and test rules of CONTRIBUTING.md. */
+@VerifyTier
 class ConventionsTest {
     /** These words say nothing about a class. Suffixes such as Handler, Factory or Config are welcome. */
     private static final Pattern EMPTY_WORD = Pattern.compile("(Helper|Utils?|Impl)(?![a-z])");
@@ -37,6 +39,17 @@ class ConventionsTest {
                         !directory.resolve("package-info.java").toFile().exists())
                 .toList();
         assertThat(undocumented).isEmpty();
+    }
+
+    @Test
+    void tests_useTheHarnessToStartProcessesToWaitAndForKerberos() {
+        assertThat(TestClasses.ALL.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getTarget().getFullName().matches(
+                                ".*\\.(ProcessBuilder\\.<init>|Runtime\\.exec|Awaitility\\.|SimpleKdcServer\\.).*"))
+                        .map(access -> access.getDescription()))
+                .as("use ProcessCommand, Await or KerberosRealm")
+                .isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The core and what it is made of: no clock, file, socket, thread, lock, locale, default charset, property, or chance. */
+@VerifyTier
 class DeterministicCoreTest {
     private static final String CORE = "io.matriarch.core..";
     private static final String WIRE = "io.matriarch.wire..";

@@ -3,6 +3,7 @@ package io.matriarch.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the code in the manual. A block with a snippet marker must equal its region in the examples; see examples/README.md. Other Java
  * blocks of some pages, and those in the candidate library's Javadoc, must compile.
  */
+@VerifyTier
 class DocumentedExamplesTest {
     /** Lines indented by four blanks, as Markdown wants code that is not fenced. */
     private static final Pattern INDENTED = Pattern.compile("(?m)(^ {4}.*\\n(?:^(?: {4}.*)?\\n)*)");

@@ -35,10 +35,10 @@ final class LintOptions {
         return options("-Xep:NullAway:OFF");
     }
 
-    /** Returns the modules in {@code -Dlint.modules}, or all modules by default. The others are only compiled. */
+    /** Returns the modules in {@code -Dlint.modules}, by default all, and none with {@code -Dmatriarch.quick}. The others are only compiled. */
     static List<String> checkedModules() {
         List<String> all = Repository.modules();
-        String value = System.getProperty("lint.modules", String.join(",", all));
+        String value = System.getProperty("lint.modules", Boolean.getBoolean("matriarch.quick") ? "none" : String.join(",", all));
         List<String> selected = value.equals("none") ? List.of() : List.of(value.split(",", -1));
         if (!all.containsAll(selected)) {
             throw new IllegalArgumentException(

@@ -2,6 +2,7 @@ package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants defects to show that each checker is active. */
+@VerifyTier
 class LintOptionsTest {
     private static final String DEFECTS = """
             package io.matriarch.planted;

@@ -2,6 +2,7 @@ package io.matriarch.rules;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Rejects every finding of javac, Error Prone and NullAway. {@code -Dlint.modules=core,server} checks only those modules. */
+@VerifyTier
 class LintTest {
     @TestFactory
     Stream<DynamicTest> modules_haveNoFindings() {

@@ -9,6 +9,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
 /** Limits the length of methods and constructors in main code. */
+@VerifyTier
 class MethodLengthTest {
     /** The limit for the lines between a method's braces, including comments and blank lines. */
     private static final int MAX_LINES = 70;

@@ -4,12 +4,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the table of modules in docs/architecture.md. */
+@VerifyTier
 class ModuleDependenciesTest {
     /** The JDK, and annotations without code. */
     private static final String[] ALWAYS_ALLOWED = {"java..", "javax.net.ssl..", "org.jspecify.."};
@@ -112,7 +114,7 @@ class ModuleDependenciesTest {
                 "com.sun.management..",
                 "org.HdrHistogram..",
                 "org.awaitility..",
-                "org.apache.zookeeper.client..");
+                "org.apache.kerby..", "org.apache.zookeeper.client..");
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.matriarch.harness..", "io.matriarch.bench..")

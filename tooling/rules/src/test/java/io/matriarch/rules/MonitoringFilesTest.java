@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.junit.VerifyTier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the alerts and dashboards in the monitoring directory. Its try.sh runs them against real servers. */
+@VerifyTier
 class MonitoringFilesTest {
     private static final Path MONITORING = Repository.root().resolve("monitoring");
     private static final Pattern ALERT = Pattern.compile("(?m)^ *- alert: *(\\w+)");

@@ -3,6 +3,7 @@ package io.matriarch.rules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Ensures that the list of files that NullAway skips only shrinks. Uses hashes, because a source archive has no Git history. */
+@VerifyTier
 class NullAwayExemptionsTest {
     private final List<String> exempt = Repository.entries("nullaway-exempt.txt");
 

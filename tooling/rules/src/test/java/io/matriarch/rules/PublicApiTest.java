@@ -2,11 +2,13 @@ package io.matriarch.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Compares the public API with public-api.txt, in both directions. */
+@VerifyTier
 class PublicApiTest {
     private static final List<String> LISTED = Repository.entries("public-api.txt");
 

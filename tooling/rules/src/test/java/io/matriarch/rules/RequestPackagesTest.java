@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.matriarch.junit.VerifyTier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Checks the boundaries within {@code core.request}, and that each piece of a connection's state has one owner. */
+@VerifyTier
 class RequestPackagesTest {
     private static final String ROOT = "io.matriarch.core.request";
     private static final List<String> SUBPACKAGES =

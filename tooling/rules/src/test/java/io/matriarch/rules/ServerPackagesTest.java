@@ -3,9 +3,11 @@ package io.matriarch.rules;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import io.matriarch.junit.VerifyTier;
 import org.junit.jupiter.api.Test;
 
 /** Keeps each subject of the server in one package. */
+@VerifyTier
 class ServerPackagesTest {
     private static final String SERVER = "io.matriarch.server";
 

@@ -3,6 +3,7 @@ package io.matriarch.rules;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.matriarch.rules.ModuleDependenciesTest.mayUse;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.net.URLConnection;
@@ -10,6 +11,7 @@ import java.net.http.HttpClient;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the boundaries between the command line and the modules that do its work. */
+@VerifyTier
 class ToolDependenciesTest {
     @Test
     void logging_usesLogbackAndTheServersApi() {

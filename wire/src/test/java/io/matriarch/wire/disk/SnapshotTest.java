@@ -3,6 +3,7 @@ package io.matriarch.wire.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.CodecProperties;
@@ -79,6 +80,7 @@ class SnapshotTest {
     }
 
     @Test
+    @VerifyTier
     void piecesAreTheSameHoweverTheStreamIsCut() {
         Samples any = new Samples(12);
         for (int round = 0; round < 30; round++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.HeldLock;
 import io.matriarch.candidate.Internals;
 import io.matriarch.candidate.TwoSessions;
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Many threads of one session use one lock. */
 @Timeout(120)
+@VerifyTier
 class LockWaitersTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -7,6 +7,7 @@ import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyMetrics;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.junit.VerifyTier;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a member publishes can change, also while its connection is cut or its session ends; on Apache's real server. */
 @Timeout(60)
+@VerifyTier
 class ContentPublisherTest {
     private static final String GROUP = "/groups/g";
 

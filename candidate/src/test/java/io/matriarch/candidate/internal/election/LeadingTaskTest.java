@@ -6,6 +6,7 @@ import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Work that runs while a candidate leads, and candidates that stand only while they are well, on Apache's real server. */
 @Timeout(120)
+@VerifyTier
 class LeadingTaskTest {
     private static final String RACE = "/race";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

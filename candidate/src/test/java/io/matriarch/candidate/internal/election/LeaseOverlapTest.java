@@ -3,6 +3,8 @@ package io.matriarch.candidate.internal.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.ReleaseTier;
+import io.matriarch.junit.VerifyTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -67,6 +69,7 @@ class LeaseOverlapTest {
     }
 
     @Test
+    @ReleaseTier
     void leadershipsNeverOverlap_inTwentyThousandHistoriesAtRandom() {
         int[] grants = new int[2];
         atRandom(15_000, 2, GUARANTEED_MILLIS, false, grants);
@@ -76,6 +79,7 @@ class LeaseOverlapTest {
     }
 
     @Test
+    @VerifyTier
     void leadershipsNeverOverlap_alsoWithPrioritiesAndLeadersThatStepAside() {
         int[] grants = new int[2];
         atRandom(8_000, 3, GUARANTEED_MILLIS, true, grants);
@@ -83,6 +87,7 @@ class LeaseOverlapTest {
     }
 
     @Test
+    @VerifyTier
     void leadershipsNeverOverlap_alsoWhereWitnessesCloseTheSessionsOfKilledProcesses() {
         int[] grants = new int[2];
         atRandom(8_000, 3, GUARANTEED_MILLIS, false, ElectionWorld.Witnesses.SURE, grants);
@@ -99,6 +104,7 @@ class LeaseOverlapTest {
     }
 
     @Test
+    @ReleaseTier
     void leadershipsNeverOverlap_inAllContinuationsOfALeadershipUpToSixMoves() {
         long[] count = new long[1];
         explore(new ArrayList<>(), 6, GUARANTEED_MILLIS, count);

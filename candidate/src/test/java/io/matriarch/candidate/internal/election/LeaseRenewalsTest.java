@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.Internals;
 import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
+import io.matriarch.junit.VerifyTier;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException.Code;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(90)
+@VerifyTier
 class LeaseRenewalsTest extends TwoSessions {
     @Test
     void deletedZnode_endsOnlyItsOwnLease() throws Exception {

@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Schedule;
+import io.matriarch.junit.ReleaseTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares random cron expressions with a model of the cron daemon, in the days around clock changes. The model wakes up every minute and
  * reads only the local time, as the daemon does. It knows nothing about transitions and parses no text.
  */
+@ReleaseTier
 class CronModelTest {
     private static final int EXPRESSIONS = 150;
     private static final Duration MARGIN = Duration.ofDays(2);

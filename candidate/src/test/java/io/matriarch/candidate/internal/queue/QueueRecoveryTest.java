@@ -11,6 +11,7 @@ import io.matriarch.candidate.TwoSessions;
 import io.matriarch.candidate.WorkQueue;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.znode.Limits;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A queue keeps delivering when many of its items are claimed or its znodes are deleted. */
 @Timeout(120)
+@VerifyTier
 class QueueRecoveryTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     /** With ids of this length, the head holds 26 claimed items. */

@@ -11,6 +11,8 @@ import io.matriarch.candidate.WorkQueue;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.Receipts;
 import io.matriarch.harness.ensemble.Background;
+import io.matriarch.junit.Smoke;
+import io.matriarch.junit.VerifyTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Each item is delivered once and in order, on a ZooKeeper server. */
 @Timeout(60)
+@VerifyTier
 class WorkQueueTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -55,6 +58,7 @@ class WorkQueueTest extends TwoSessions {
     }
 
     @Test
+    @Smoke
     void eachIsDoneByOneInstance_inOrder() throws Exception {
         WorkQueue queue = one.queue("/orders");
         List<String> added = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.internal.znode.ResultCodes;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Lost connections look like an oversized list. They must not block a short list after the network has recovered. */
 @Timeout(120)
+@VerifyTier
 class ChildListsTest {
     private final AtomicInteger lossesLeft = new AtomicInteger();
     private final AtomicLong nanos = new AtomicLong();

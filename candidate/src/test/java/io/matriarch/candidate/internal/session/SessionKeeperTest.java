@@ -3,12 +3,14 @@ package io.matriarch.candidate.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.concurrent.UserThreads;
+import io.matriarch.junit.VerifyTier;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@VerifyTier
 class SessionKeeperTest {
     /** Else it would wait for ever: a lock that is asked for just then, for instance. */
     @Test

@@ -12,6 +12,7 @@ import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that dies leaves its place at once; one that lives never loses its session by its witness. Real processes, Apache's server. */
 @Timeout(120)
+@VerifyTier
 class LastWillTest {
     /** Of the sessions: nothing here waits so long. */
     private static final int TIMEOUT_MILLIS = 600_000;

@@ -10,6 +10,7 @@ import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application's witness, witness supplier or last-will listener that throws or hangs affects nothing else. */
 @Timeout(60)
+@VerifyTier
 class WitnessFailureTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

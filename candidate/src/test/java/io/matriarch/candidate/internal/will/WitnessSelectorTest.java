@@ -8,6 +8,7 @@ import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
+import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The choice between the host's witness service and a shell of the process's own. The test plays the service. */
 @Timeout(60)
 @Isolated("sets a system property and counts child processes")
+@VerifyTier
 class WitnessSelectorTest {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();

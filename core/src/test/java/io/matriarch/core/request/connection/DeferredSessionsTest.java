@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
+import io.matriarch.junit.VerifyTier;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,7 @@ class DeferredSessionsTest {
 
     @ParameterizedTest
     @CsvSource({"4000, 400", "40000, 500"})
+    @VerifyTier
     void newcomers_waitForATenthOfTheirTimeoutOrHalfASecond(int timeoutMillis, int waitMillis) {
         List<Long> sessions = disconnectedSessions(DeferredSessions.BURST_SIZE + waitMillis);
         sessions.subList(0, DeferredSessions.BURST_SIZE)

@@ -11,6 +11,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -255,6 +256,7 @@ class OutputOverloadTest {
     }
 
     @Test
+    @VerifyTier
     void aParentThatIsTooLargeToListIsLoggedAndCanBeDrained() {
         children("/jobs", 2000, 0);
         assertThat(owner.err(list("/jobs"))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
@@ -277,6 +279,7 @@ class OutputOverloadTest {
     }
 
     @Test
+    @VerifyTier
     void generatedLoadIsAnsweredInOrderAndLeavesNothingCounted() {
         int evicted = 0;
         for (int seed = 0; seed < Integer.getInteger("seeds", 12); seed++) {

@@ -2,6 +2,7 @@ package io.matriarch.server.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.internal.log.TraceLog;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.Metrics;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@VerifyTier
 class CoreLoopTest {
     private static final int MAX_TURNS = 10_000;
 

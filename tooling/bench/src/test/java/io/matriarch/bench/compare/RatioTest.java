@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.matriarch.bench.compare.Ratio.Verdict;
+import io.matriarch.junit.ReleaseTier;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ class RatioTest {
     }
 
     @Test
+    @ReleaseTier
     void interval_missesTheTrueRatioOnceInAHundred_alsoWithFewRounds() {
         for (int rounds : List.of(2, 4, 16)) {
             assertThat(simulate(1.2, rounds, 0.1).stream()

@@ -3,6 +3,7 @@ package io.matriarch.bench.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.ReleaseTier;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Frames that etcd sends rarely, from a socket that stands for it; one call is under way. */
+@ReleaseTier
 class GrpcConnectionTest {
     private static final int DATA = 0;
     private static final int RST_STREAM = 3;

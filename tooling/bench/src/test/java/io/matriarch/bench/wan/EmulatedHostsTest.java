@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks only lower bounds of the delays, which hold under any load. */
+@ReleaseTier
 class EmulatedHostsTest {
     private static final Topology TOPOLOGY = new Topology(List.of(1, 1, 1), 50, 50, 10);
     private static final int FSYNC_MILLIS = 40;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.TreeDump;
 import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.matriarch.wire.Zxid;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Repair, scrub and ensemble IDs on servers with real sockets and files (DISK-12, ZAB-20). */
 @Timeout(120)
+@VerifyTier
 class DamagedEnsembleTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -6,6 +6,7 @@ import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The runbook that needs only one server process. {@link RunbookFaults} and {@link StandaloneGrowthTest} execute the others. */
 @Timeout(300)
+@VerifyTier
 class RunbookTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

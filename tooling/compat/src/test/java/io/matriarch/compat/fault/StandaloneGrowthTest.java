@@ -6,6 +6,7 @@ import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Executes docs/standalone.md on three hosts that each run a standalone server with a znode of its own. */
 @Timeout(300)
+@VerifyTier
 class StandaloneGrowthTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -7,6 +7,7 @@ import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.sim.history.HistoryReport;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code -Dhistory.kills=N}; the seed is {@code -Dhistory.seed=N}.
  */
 @Timeout(600)
+@VerifyTier
 class HistoryTest {
     private static final int CLIENTS = 5;
     private static final int REPLIES_BETWEEN_KILLS = 150;

@@ -7,6 +7,7 @@ import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache's own client, with its SASL, is told the same by our server as by Apache's. */
 @Timeout(180)
+@VerifyTier
 class ApacheClientLoginTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -10,6 +10,7 @@ import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.process.ChildProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** kazoo's SASL client ends with our server as it does with Apache's, whether that has users or not. */
 @Timeout(180)
+@VerifyTier
 class KazooLoginTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

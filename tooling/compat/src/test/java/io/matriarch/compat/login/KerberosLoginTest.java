@@ -9,6 +9,7 @@ import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.kerberos.KerberosRealm;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.Request;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients with tickets of Kerberos come in to our server as to Apache's, and are called the same (SURFACE-8.2). */
 @Timeout(180)
+@VerifyTier
 class KerberosLoginTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -8,6 +8,7 @@ import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link LoginScript} comes to the same on our server as on Apache's, however they are configured. */
 @Timeout(180)
+@VerifyTier
 class LoginTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -2,6 +2,7 @@ package io.matriarch.compat.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@VerifyTier
 class OverloadReportTest {
     private static final Outcome REJECTED = Outcome.of(new RejectedException(OpCode.CREATE, ErrorCode.BAD_ARGUMENTS));
 

@@ -3,6 +3,7 @@ package io.matriarch.compat.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The short run of the overload generator. It has deadlines for liveness, but no bound for latency. */
+@VerifyTier
 class OverloadTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

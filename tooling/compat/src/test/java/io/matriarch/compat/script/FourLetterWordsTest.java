@@ -9,6 +9,7 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What monitoring reads: the same words, lines and keys as Apache's server in the same role (SURFACE-3). */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@VerifyTier
 class FourLetterWordsTest {
     private static final Duration BOUND = Duration.ofSeconds(5);
     private static final String WHITELIST = "ruok, stat, mntr, isro, conf, dump, hash, wchs, wchc, wchp, gtmk, stmk";

@@ -6,6 +6,7 @@ import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.junit.VerifyTier;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With skipACL=yes every step of the script about access comes to the same on ours as on Apache's server (CLIENT-22, CLIENT-A12). */
 @Timeout(120)
+@VerifyTier
 class SkippedAclTest {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a JVM deletes its temporary directories when it exits. */
+@VerifyTier
 class ChildProcessesTest {
     /** Starts a process that writes file after file, tells where, and waits for its end. */
     static final class Bench {

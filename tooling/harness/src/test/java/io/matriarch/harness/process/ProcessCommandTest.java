@@ -4,9 +4,11 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.matriarch.junit.VerifyTier;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@VerifyTier
 class ProcessCommandTest {
     @Test
     void run_endsTheInput_andCapturesBothStreams() {

@@ -3,6 +3,7 @@ package io.matriarch.harness.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.client.RawConnection;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.OpCode;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
+@VerifyTier
 class ClientProxyTest {
     private static final ConnectRequest CONNECT = new ConnectRequest(0, 0, 1000, 0, null, true, false);
     private static final Request SYNC = new Request.Sync("/");

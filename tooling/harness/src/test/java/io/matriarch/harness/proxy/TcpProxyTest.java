@@ -3,6 +3,7 @@ package io.matriarch.harness.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
+@VerifyTier
 class TcpProxyTest {
     @Test
     void dropTraffic_forwardsAndClosesNothing_untilHealed() throws IOException {

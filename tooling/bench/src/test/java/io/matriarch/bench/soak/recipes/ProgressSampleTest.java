@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.junit.ReleaseTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A seeded sample of {@code bin/matriarch soak recipes}, on real servers. {@code -Dmatriarch.seed=N} chooses another. */
 @Timeout(600)
+@ReleaseTier
 class ProgressSampleTest {
     @Test
     void everyRecipe_worksAgainAfterALongOutageAndAnotherFault(@TempDir Path directory) throws Exception {
