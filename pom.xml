@@ -96,31 +96,31 @@
     <jline.version>3.30.17</jline.version>
     <diffutils.version>4.18</diffutils.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jackson.version>2.22.4</jackson.version>
+    <logback.version>1.6.10</logback.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- The client that Matriarch's libraries and tools use. -->
     <zookeeper.version>3.9.7</zookeeper.version>
     <!-- The server that benchmarks and differential tests compare with. -Pmatrix tests the other releases. -->
     <zookeeper.reference.version>3.9.5</zookeeper.reference.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <dropwizard.version>4.2.40</dropwizard.version>
     <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.16.9</micrometer.version>
+    <micrometer.version>1.16.10</micrometer.version>
     <spring-boot.former>3.5.16</spring-boot.former>
-    <spring-boot.current>4.2.0</spring-boot.current>
+    <spring-boot.current>4.2.1</spring-boot.current>
     <shedlock.version>6.10.0</shedlock.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <asm.version>9.9.1</asm.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <asm.version>9.11.1</asm.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
-    <archunit.version>1.4.2</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.80.0</palantir.version>
@@ -148,7 +148,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version></dependency>
 
-      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -196,11 +196,11 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.6</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.14.1</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -211,7 +211,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory} ${test.jvm.options}</argLine>
@@ -361,7 +361,7 @@
               <!-- For the modules that embed other projects' classes. Writes target/bom.json. -->
               <groupId>org.cyclonedx</groupId>
               <artifactId>cyclonedx-maven-plugin</artifactId>
-              <version>2.9.1</version>
+              <version>2.9.3</version>
               <configuration>
                 <outputFormat>json</outputFormat>
                 <includeProvidedScope>false</includeProvidedScope>
@@ -460,7 +460,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.13</version>
+            <version>0.8.16</version>
             <executions>
               <execution><goals><goal>prepare-agent</goal></goals></execution>
               <execution><id>report</id><phase>verify</phase><goals><goal>report</goal></goals></execution>
