@@ -40,8 +40,8 @@ class ForeignZnodesTest extends TwoSessions {
     }
 
     private void awaitWarning(String path, String library) throws Exception {
-        await().until(
-                () -> warnings.stream().anyMatch(warning -> warning.startsWith(path + " holds znodes of " + library)));
+        await().until(() ->
+                warnings.stream().anyMatch(warning -> warning.startsWith(path + " holds znodes of " + library)));
     }
 
     @Test

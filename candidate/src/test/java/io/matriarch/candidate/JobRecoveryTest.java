@@ -89,7 +89,7 @@ class JobRecoveryTest extends TwoSessions {
 
     private static void awaitOutcomes(ScheduledJob job, JobRun.Outcome... expected) throws Exception {
         await().untilAsserted(
-                () -> assertThat(job.runs()).extracting(JobRun::outcome).containsExactly(expected));
+                        () -> assertThat(job.runs()).extracting(JobRun::outcome).containsExactly(expected));
     }
 
     private void awaitWarning(String... facts) throws Exception {

@@ -183,9 +183,12 @@ class ListenerFailureTest {
 
     private static void awaitRenewal(Leadership leadership) {
         AtomicReference<Duration> previous = new AtomicReference<>(leadership.remaining());
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).failFast("not renewed in time", () -> !leadership.isCurrent()).until(() -> {
-            Duration left = leadership.remaining();
-            return left.compareTo(previous.getAndSet(left)) > 0;
-        });
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(1))
+                .failFast("not renewed in time", () -> !leadership.isCurrent())
+                .until(() -> {
+                    Duration left = leadership.remaining();
+                    return left.compareTo(previous.getAndSet(left)) > 0;
+                });
     }
 }

@@ -103,8 +103,8 @@ class ProblemsTest extends TwoSessions {
 
             stuck.resign();
 
-            await().until(
-                    () -> stuck.problems().stream().anyMatch(problem -> problem.cause() == Problem.Cause.OVERRUN));
+            await().until(() ->
+                    stuck.problems().stream().anyMatch(problem -> problem.cause() == Problem.Cause.OVERRUN));
             assertThat(bystander.problems()).noneMatch(problem -> problem.cause() == Problem.Cause.OVERRUN);
             mayReturn.complete(null);
             await().until(() -> session.problems().isEmpty());
@@ -124,8 +124,8 @@ class ProblemsTest extends TwoSessions {
                 .start()) {
             assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
 
-            await().until(
-                    () -> warnings.stream().anyMatch(warning -> warning.contains("10000 ms instead of 120000 ms")));
+            await().until(() ->
+                    warnings.stream().anyMatch(warning -> warning.contains("10000 ms instead of 120000 ms")));
             assertThat(candidacy.problems()).isEmpty();
         }
     }

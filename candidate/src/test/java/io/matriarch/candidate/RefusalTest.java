@@ -191,7 +191,8 @@ class RefusalTest {
     }
 
     private void awaitChildren(String path, int count) throws Exception {
-        await().until(() -> outside.exists(path, false) != null && outside.getChildren(path, false).size() >= count);
+        await().until(() -> outside.exists(path, false) != null
+                && outside.getChildren(path, false).size() >= count);
     }
 
     @Test

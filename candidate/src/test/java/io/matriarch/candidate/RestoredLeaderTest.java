@@ -37,7 +37,9 @@ class RestoredLeaderTest {
 
     @BeforeEach
     void start() throws Exception {
-        assumeThat(ProcessCommand.of("criu", "check").succeeds()).as("criu can restore processes here").isTrue();
+        assumeThat(ProcessCommand.of("criu", "check").succeeds())
+                .as("criu can restore processes here")
+                .isTrue();
         server = ApacheServer.start(directory, 600_000);
         said = directory.resolve("said");
         images = Files.createDirectory(directory.resolve("images"));
@@ -58,7 +60,14 @@ class RestoredLeaderTest {
 
     private void startLeader(int timeoutMillis) {
         // A session of its own: what is restored must be whole.
-        pid = ProcessCommand.java(WokenCandidate.class, "-XX:-UsePerfData").arguments(server.address(), RACE, Integer.toString(timeoutMillis)).wrappedIn(List.of("/usr/bin/setsid")).inputFrom(Path.of("/dev/null")).outputTo(said).errorsTo(Path.of("/dev/null")).start().pid();
+        pid = ProcessCommand.java(WokenCandidate.class, "-XX:-UsePerfData")
+                .arguments(server.address(), RACE, Integer.toString(timeoutMillis))
+                .wrappedIn(List.of("/usr/bin/setsid"))
+                .inputFrom(Path.of("/dev/null"))
+                .outputTo(said)
+                .errorsTo(Path.of("/dev/null"))
+                .start()
+                .pid();
         await("will");
         await("leads");
     }
@@ -68,7 +77,11 @@ class RestoredLeaderTest {
     }
 
     private void criu(String command, String... options) {
-        ProcessCommand.of("criu", command, "-D", images.toString()).arguments("--tcp-close", "--shell-job", "-v2", "-o", command + ".log").arguments(options).run().checked();
+        ProcessCommand.of("criu", command, "-D", images.toString())
+                .arguments("--tcp-close", "--shell-job", "-v2", "-o", command + ".log")
+                .arguments(options)
+                .run()
+                .checked();
     }
 
     private void writeToFiles() throws Exception {

@@ -537,8 +537,8 @@ class RollingDeploymentTest {
         void awaitShares(Map<String, Integer> counts) throws Exception {
             List<String> expected = new ArrayList<>();
             counts.forEach((name, count) -> expected.addAll(Collections.nCopies(count, name)));
-            await().untilAsserted(
-                    () -> assertThat(new ArrayList<>(owners.values())).containsExactlyInAnyOrderElementsOf(expected));
+            await().untilAsserted(() ->
+                    assertThat(new ArrayList<>(owners.values())).containsExactlyInAnyOrderElementsOf(expected));
         }
     }
 

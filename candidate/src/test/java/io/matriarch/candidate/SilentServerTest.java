@@ -35,8 +35,8 @@ class SilentServerTest extends TwoSessions {
         proxy.dropRequest(OpCode.removeWatches);
         watch.close();
 
-        await().until(
-                () -> count(CandidacyEvent.Disconnected.class) == 1 && count(CandidacyEvent.Connected.class) == 2);
+        await().until(() ->
+                count(CandidacyEvent.Disconnected.class) == 1 && count(CandidacyEvent.Connected.class) == 2);
     }
 
     @Test

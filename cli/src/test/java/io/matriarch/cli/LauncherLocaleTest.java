@@ -165,7 +165,12 @@ class LauncherLocaleTest {
 
     private String run(int exitCode, String script) throws IOException {
         Files.writeString(directory.resolve("script"), script);
-        ProcessResult result = ProcessCommand.of("sh", "script").in(directory).withoutEnv(name -> !name.equals("PATH")).withJavaHome().outputTo(directory.resolve("output")).run();
+        ProcessResult result = ProcessCommand.of("sh", "script")
+                .in(directory)
+                .withoutEnv(name -> !name.equals("PATH"))
+                .withJavaHome()
+                .outputTo(directory.resolve("output"))
+                .run();
         assertThat(result.exitCode()).as("%s", result.output()).isEqualTo(exitCode);
         return result.output();
     }

@@ -118,7 +118,8 @@ class LauncherTest {
     @ValueSource(strings = {".git", "../main clone/.git/worktrees/checkout"})
     void aNewCommit_makesTheBuildStale(String gitDirectory) throws IOException, InterruptedException {
         Path checkout = directory.resolve("checkout");
-        Path logs = Files.createDirectories(checkout.resolve(gitDirectory).normalize().resolve("logs"));
+        Path logs = Files.createDirectories(
+                checkout.resolve(gitDirectory).normalize().resolve("logs"));
         if (!gitDirectory.equals(".git")) {
             Files.writeString(checkout.resolve(".git"), "gitdir: " + logs.getParent() + "\n");
         }
@@ -316,7 +317,14 @@ class LauncherTest {
                 "networkaddress.cache.ttl=20\nnetworkaddress.cache.negative.ttl=5\n");
         environment.put(variable, value);
         List<String> words = run(jdk, "", command);
-        ProcessResult probe = ProcessCommand.of(ProcessCommand.JAVA).arguments(words.subList(0, words.indexOf("-cp"))).arguments("--add-exports=java.base/sun.net=ALL-UNNAMED", "-cp").arguments(Path.of("target/test-classes").toAbsolutePath().toString(), DnsCacheProbe.class.getName()).in(directory).env(environment).separateErrors().run(BOUND);
+        ProcessResult probe = ProcessCommand.of(ProcessCommand.JAVA)
+                .arguments(words.subList(0, words.indexOf("-cp")))
+                .arguments("--add-exports=java.base/sun.net=ALL-UNNAMED", "-cp")
+                .arguments(Path.of("target/test-classes").toAbsolutePath().toString(), DnsCacheProbe.class.getName())
+                .in(directory)
+                .env(environment)
+                .separateErrors()
+                .run(BOUND);
         assertThat(probe.lines()).containsExactly(seconds);
     }
 
@@ -342,7 +350,18 @@ class LauncherTest {
 
     /** Runs it to its end; answers its exit code. */
     private int start(Path javaHome, String jvmFlags, String... arguments) {
-        return ProcessCommand.of(launcher.toString()).arguments(arguments).in(directory).env("JAVA_HOME", javaHome.toString()).env("JVMFLAGS", jvmFlags).env(environment).withoutEnv("MATRIARCH_BUILD"::equals).env("RECORD", directory.resolve("record").toString()).firstOnPath(directory.resolve("tools")).outputTo(directory.resolve("output")).run(BOUND).exitCode();
+        return ProcessCommand.of(launcher.toString())
+                .arguments(arguments)
+                .in(directory)
+                .env("JAVA_HOME", javaHome.toString())
+                .env("JVMFLAGS", jvmFlags)
+                .env(environment)
+                .withoutEnv("MATRIARCH_BUILD"::equals)
+                .env("RECORD", directory.resolve("record").toString())
+                .firstOnPath(directory.resolve("tools"))
+                .outputTo(directory.resolve("output"))
+                .run(BOUND)
+                .exitCode();
     }
 
     private String output() {

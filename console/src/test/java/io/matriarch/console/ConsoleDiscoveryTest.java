@@ -31,7 +31,8 @@ class ConsoleDiscoveryTest {
             assertThat(console.get("znode?path=/").has("error")).isFalse();
 
             ensemble.kill(1);
-            JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure").isNull());
+            JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure")
+                    .isNull());
             assertThat(overview.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
             assertThat(overview.at("/servers/1/failure").isNull()).isTrue();
             await("the session has moved").until(() -> console.get("znode?path=/"), root -> !root.has("error"));

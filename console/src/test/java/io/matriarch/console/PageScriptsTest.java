@@ -15,6 +15,8 @@ class PageScriptsTest {
     @Test
     void textIsFormattedWithoutLoss() {
         assumeTrue(ProcessCommand.find("node").isPresent(), "install Node.js to test the console's page");
-        ProcessCommand.of("node", "src/test/js/page.test.mjs").run(Duration.ofMinutes(2)).checked();
+        ProcessCommand.of("node", "src/test/js/page.test.mjs")
+                .run(Duration.ofMinutes(2))
+                .checked();
     }
 }

@@ -318,7 +318,9 @@ class ServerConsoleTest {
             String last = listener.next();
             assertThat(last).contains("/a/before");
             own.pause();
-            await("the console's own session gives the server up").atMost(Duration.ofMinutes(3)).until(() -> send("GET", "znode?path=/a").body().contains("CONNECTIONLOSS"));
+            await("the console's own session gives the server up")
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() -> send("GET", "znode?path=/a").body().contains("CONNECTIONLOSS"));
             for (String name : List.of("/a/1", "/a/2", "/a/3")) {
                 create(name);
             }

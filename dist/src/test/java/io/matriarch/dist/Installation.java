@@ -60,7 +60,10 @@ final class Installation {
 
     /** Unpacks it below a directory and gives its zoo.cfg a free port of this machine alone. */
     static Installation below(Path directory) throws IOException {
-        ProcessCommand.of("tar", "xzf", tarball().toAbsolutePath().toString()).in(directory).run(BOUND).checked();
+        ProcessCommand.of("tar", "xzf", tarball().toAbsolutePath().toString())
+                .in(directory)
+                .run(BOUND)
+                .checked();
         try (Stream<Path> top = Files.list(directory);
                 ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Installation it = new Installation(top.findFirst().orElseThrow(), free.getLocalPort());
@@ -93,8 +96,7 @@ final class Installation {
 
     /** Waits until the server answers: on a busy machine that takes longer than its script waits. */
     void awaitServing() {
-        await().atMost(BOUND).until(() -> ask(port, "srvr")
-                .contains("Mode:"));
+        await().atMost(BOUND).until(() -> ask(port, "srvr").contains("Mode:"));
     }
 
     /** Sends a four-letter word. Returns an empty string if the port is closed. */
@@ -110,7 +112,8 @@ final class Installation {
 
     /** A script of {@code bin}, ready to be started. */
     ProcessCommand prepared(String script, String... arguments) {
-        return prepared(ProcessCommand.of(file("bin").resolve(script).toString()).arguments(arguments));
+        return prepared(
+                ProcessCommand.of(file("bin").resolve(script).toString()).arguments(arguments));
     }
 
     /** Gives a command the working directory and the environment of the scripts. */

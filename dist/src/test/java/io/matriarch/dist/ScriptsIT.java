@@ -129,7 +129,8 @@ class ScriptsIT {
 
     @Test
     void inTheForeground_itLogsToTheConsoleAndEndsAsTheSignalSays() throws IOException, InterruptedException {
-        try (ChildProcess server = installation.prepared("zkServer.sh", "start-foreground").start()) {
+        try (ChildProcess server =
+                installation.prepared("zkServer.sh", "start-foreground").start()) {
             server.awaitLine("server 1 has started");
             assertThat(server.terminate().awaitExit()).isEqualTo(EXIT_SIGTERM);
         }

@@ -180,6 +180,8 @@ class ServerEntryPointsIT {
     }
 
     private void assertExits(int code) {
-        assertThat(process.awaitExit(Duration.ofMinutes(2))).as(process.output()).isEqualTo(code);
+        assertThat(process.awaitExit(Duration.ofMinutes(2)))
+                .as(process.output())
+                .isEqualTo(code);
     }
 }

@@ -156,7 +156,8 @@ class AdminPortTest {
                 "server.2=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next());
         String url = "http://127.0.0.1:" + looking.adminPort() + "/readyz";
         HttpClient client = HttpClient.newHttpClient();
-        String answer = await().atMost(Duration.ofSeconds(20)).until(() -> get(client, url).body(), body -> body.contains("no leader for"));
+        String answer = await().atMost(Duration.ofSeconds(20))
+                .until(() -> get(client, url).body(), body -> body.contains("no leader for"));
         assertThat(answer).contains("is not serving: no leader for");
     }
 

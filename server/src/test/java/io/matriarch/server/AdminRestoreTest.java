@@ -291,7 +291,9 @@ class AdminRestoreTest {
 
     private static void awaitErrors(MatriarchServer server, int count) throws Exception {
         HttpClient http = HttpClient.newHttpClient();
-        await().until(() -> http.send(request(server, "mntr").build(), BodyHandlers.ofString()).body().contains("\"restore_error_count\" : " + count + ","));
+        await().until(() -> http.send(request(server, "mntr").build(), BodyHandlers.ofString())
+                .body()
+                .contains("\"restore_error_count\" : " + count + ","));
     }
 
     @Test
@@ -375,7 +377,8 @@ class AdminRestoreTest {
             assertThat(second.statusCode()).isEqualTo(409);
             assertThat(second.body()).contains("another restore is in progress");
         }
-        HttpResponse<String> third = await().until(() -> restore(server, backup), response -> response.statusCode() != 409);
+        HttpResponse<String> third =
+                await().until(() -> restore(server, backup), response -> response.statusCode() != 409);
         assertThat(third.statusCode()).as(third.body()).isEqualTo(200);
     }
 

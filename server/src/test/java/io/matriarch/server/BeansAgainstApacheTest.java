@@ -168,7 +168,9 @@ class BeansAgainstApacheTest {
 
     private MBeanInfo infoOf(String name) throws Exception {
         ObjectName object = new ObjectName(name);
-        await(name).atMost(Duration.ofSeconds(10)).until(() -> registry.queryNames(new ObjectName(DOMAIN + "*"), null), found -> found.contains(object));
+        await(name)
+                .atMost(Duration.ofSeconds(10))
+                .until(() -> registry.queryNames(new ObjectName(DOMAIN + "*"), null), found -> found.contains(object));
         MBeanInfo info = registry.getMBeanInfo(object);
         String[] names =
                 Stream.of(info.getAttributes()).map(MBeanAttributeInfo::getName).toArray(String[]::new);

@@ -79,12 +79,13 @@ class BuildIdentityTest {
                     .containsEntry("modified", BUILD.isModified())
                     .containsEntry("error", null);
             assertThat(get(server, "/metrics").lines())
-                    .contains("matriarch_build_info{version=\"%s\",commit=\"%s\",commit_date=\"%s\",modified=\"%s\"} 1.0"
-                            .formatted(
-                                    BUILD.version(),
-                                    Objects.toString(BUILD.commit(), "unknown"),
-                                    Objects.toString(BUILD.commitDate(), "unknown"),
-                                    BUILD.isModified()));
+                    .contains(
+                            "matriarch_build_info{version=\"%s\",commit=\"%s\",commit_date=\"%s\",modified=\"%s\"} 1.0"
+                                    .formatted(
+                                            BUILD.version(),
+                                            Objects.toString(BUILD.commit(), "unknown"),
+                                            Objects.toString(BUILD.commitDate(), "unknown"),
+                                            BUILD.isModified()));
             assertThat(JsonValue.object(get(server, "/commands/monitor")).keySet())
                     .as("Telegraf rejects other keys in mntr")
                     .allMatch(key -> key.matches("\\w+"));

@@ -56,7 +56,10 @@ class ClientAuthenticationTest {
     void runningServerReloadsTheFile_andReportsAnInvalidOne() throws Exception {
         start(REQUIRED);
         writeUsers("user_ann=old alternate_ann=new");
-        await().until(() -> !((QuorumSasl.Passwords) server.config().clientAccess().sasl().reloadable().current()).alternatesByUser().isEmpty());
+        await().until(() -> !((QuorumSasl.Passwords)
+                        server.config().clientAccess().sasl().reloadable().current())
+                .alternatesByUser()
+                .isEmpty());
         Files.writeString(dir.resolve("jaas.conf"), "Server {");
         await().until(() -> query("peer").contains("jaas.conf"));
         assertThat(login("new")).isEqualTo(KeeperState.SaslAuthenticated);

@@ -147,7 +147,8 @@ class HostileNeighboursTest {
 
     /** A server that has just begun may not listen yet. */
     private static Socket dialled(int port) {
-        return await().ignoreExceptionsInstanceOf(IOException.class).until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected);
+        return await().ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Socket::isConnected);
     }
 
     private void start(int index) {

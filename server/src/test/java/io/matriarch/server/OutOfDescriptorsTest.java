@@ -45,7 +45,10 @@ class OutOfDescriptorsTest {
                 "tickTime=2000\ndataDir=" + dir + "/data\nclientPort=" + port + "\nsnapCount=20\nmaxClientCnxns=0\n"
                         + "admin.serverAddress=127.0.0.1\nadmin.serverPort=0\n");
         List<Socket> idle = new ArrayList<>();
-        try (ChildProcess server = ProcessCommand.java(ServerProcess.class).arguments(config.toString()).wrappedIn(List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\"")).start()) {
+        try (ChildProcess server = ProcessCommand.java(ServerProcess.class)
+                .arguments(config.toString())
+                .wrappedIn(List.of("sh", "-c", "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\""))
+                .start()) {
             BlockingClient writer = connect(port);
             for (int i = 0; i < 2 * LIMIT; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), port));
@@ -65,6 +68,8 @@ class OutOfDescriptorsTest {
 
     /** The server may need a moment to start, and later to notice that there is room again. */
     private static BlockingClient connect(int port) {
-        return await().atMost(Duration.ofSeconds(120)).ignoreExceptionsMatching(e -> e instanceof EOFException || e instanceof SocketException).until(() -> new BlockingClient(port, 30_000), Objects::nonNull);
+        return await().atMost(Duration.ofSeconds(120))
+                .ignoreExceptionsMatching(e -> e instanceof EOFException || e instanceof SocketException)
+                .until(() -> new BlockingClient(port, 30_000), Objects::nonNull);
     }
 }

@@ -129,10 +129,13 @@ public final class MutationRun {
         for (String name : classes) {
             define(name, Probes.insert(mutants.original(name), sample));
         }
-        List<String> rows = killers.measure(Pattern.compile(options.get("--tests")), options.get("--tags"), number("--seeds")).stream()
-                .map(killer -> killer.nanos() + "\t"
-                        + HexFormat.of().formatHex(killer.reached().toByteArray()) + "\t" + killer.id())
-                .toList();
+        List<String> rows =
+                killers
+                        .measure(Pattern.compile(options.get("--tests")), options.get("--tags"), number("--seeds"))
+                        .stream()
+                        .map(killer -> killer.nanos() + "\t"
+                                + HexFormat.of().formatHex(killer.reached().toByteArray()) + "\t" + killer.id())
+                        .toList();
         for (String name : classes) {
             define(name, mutants.original(name));
         }

@@ -54,7 +54,15 @@ class SystemExitTest extends ApplicationFixture {
     @ParameterizedTest
     @ValueSource(classes = {InRunner.class, InJob.class, InListener.class})
     void exit_doesNotWaitForTheShutdownTimeout(Class<?> bean) {
-        ProcessResult result = ProcessCommand.java(Main.class, "-Xmx128m").arguments(bean.getName(), "--logging.level.io.matriarch.spring=warn", "--matriarch.candidate.servers=" + ensemble.connectString(), "--matriarch.candidate.path=" + path, "--matriarch.candidate.own-witness=false", "--matriarch.candidate.shutdown-timeout=1h").run(TIMEOUT);
+        ProcessResult result = ProcessCommand.java(Main.class, "-Xmx128m")
+                .arguments(
+                        bean.getName(),
+                        "--logging.level.io.matriarch.spring=warn",
+                        "--matriarch.candidate.servers=" + ensemble.connectString(),
+                        "--matriarch.candidate.path=" + path,
+                        "--matriarch.candidate.own-witness=false",
+                        "--matriarch.candidate.shutdown-timeout=1h")
+                .run(TIMEOUT);
         assertThat(result.output()).doesNotContain("interrupt");
         assertThat(result.exitCode()).isEqualTo(EXIT_CODE);
     }

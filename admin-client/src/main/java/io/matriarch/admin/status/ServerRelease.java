@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param release the release of that product, such as 0.2.0
  * @param build the Matriarch build; null for ZooKeeper, and for 0.1.0 snapshots, which all report the same date and no commit
  */
-public record ServerRelease(@Nullable String product, String release, @Nullable BuildInfo build) {
+public record ServerRelease(
+        @Nullable String product, String release, @Nullable BuildInfo build) {
     public static final String UNKNOWN = "unknown";
 
     private static final String MATRIARCH = "Matriarch";

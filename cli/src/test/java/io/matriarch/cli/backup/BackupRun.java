@@ -55,7 +55,12 @@ final class BackupRun implements AutoCloseable {
 
     /** Polls {@code condition} while the command runs. */
     void await(Callable<Boolean> condition) throws Exception {
-        assertThatCode(() -> Await.await().atMost(BOUND).failFast("the command has exited", () -> exit.isDone() && !condition.call()).until(condition)).as(this::text).doesNotThrowAnyException();
+        assertThatCode(() -> Await.await()
+                        .atMost(BOUND)
+                        .failFast("the command has exited", () -> exit.isDone() && !condition.call())
+                        .until(condition))
+                .as(this::text)
+                .doesNotThrowAnyException();
     }
 
     @Override

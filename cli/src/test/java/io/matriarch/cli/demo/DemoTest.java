@@ -73,7 +73,9 @@ class DemoTest {
     @ValueSource(strings = {"2  Candidates", "All steps passed"})
     void aSignal_leavesNothingBehind(String moment) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
-        ChildProcess demo = ProcessCommand.java(Start.class, "-Djava.io.tmpdir=" + temporary).arguments("demo").start();
+        ChildProcess demo = ProcessCommand.java(Start.class, "-Djava.io.tmpdir=" + temporary)
+                .arguments("demo")
+                .start();
         StringBuilder told = new StringBuilder();
         try (BufferedReader lines = demo.reader()) {
             String line = lines.readLine();
@@ -94,7 +96,9 @@ class DemoTest {
     private static void sabotage(Path kept) {
         try {
             // No pause, because the demo creates the second directory right after the first.
-            assertThat(Await.isTrueWithin(Duration.ofMinutes(1), Duration.ZERO, () -> Files.exists(kept.resolve("server1")))).isTrue();
+            assertThat(Await.isTrueWithin(
+                            Duration.ofMinutes(1), Duration.ZERO, () -> Files.exists(kept.resolve("server1"))))
+                    .isTrue();
             Files.writeString(kept.resolve("server2"), "in the way");
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);

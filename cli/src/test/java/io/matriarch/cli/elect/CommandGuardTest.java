@@ -46,7 +46,10 @@ class CommandGuardTest {
     }
 
     private static ChildProcess startOwner(String... launcher) {
-        return ProcessCommand.java(Owner.class).wrappedIn(List.of(launcher)).separateErrors().start();
+        return ProcessCommand.java(Owner.class)
+                .wrappedIn(List.of(launcher))
+                .separateErrors()
+                .start();
     }
 
     @Test

@@ -125,7 +125,14 @@ class ElectKillTest {
     }
 
     private static ProcessHandle guardOf(ProcessHandle elect) {
-        return await("a guard").pollInterval(Duration.ofMillis(1)).until(() -> elect.children().filter(child -> commandLine(child).contains("command-guard")).findFirst(), Optional::isPresent).orElseThrow();
+        return await("a guard")
+                .pollInterval(Duration.ofMillis(1))
+                .until(
+                        () -> elect.children()
+                                .filter(child -> commandLine(child).contains("command-guard"))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private static String commandLine(ProcessHandle process) {

@@ -41,7 +41,11 @@ final class RunningElect {
     /** @param wrapper a command that executes its remaining arguments */
     RunningElect(List<String> wrapper, List<String> options, String script, Map<String, String> environment)
             throws IOException {
-        ProcessCommand command = ProcessCommand.java(Main.class).arguments("elect").arguments(options).wrappedIn(HEARING_CTRL_C).wrappedIn(wrapper);
+        ProcessCommand command = ProcessCommand.java(Main.class)
+                .arguments("elect")
+                .arguments(options)
+                .wrappedIn(HEARING_CTRL_C)
+                .wrappedIn(wrapper);
         if (Files.isExecutable(SETSID)) {
             command.wrappedIn(List.of(SETSID.toString()));
         }

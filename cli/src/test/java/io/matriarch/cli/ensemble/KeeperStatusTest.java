@@ -74,16 +74,21 @@ class KeeperStatusTest {
 
     /** Sends the request until it succeeds, because an election can close the connection. */
     private static void write(TestServer server, Request request) {
-        await().atMost(Duration.ofSeconds(120)).ignoreExceptionsInstanceOf(IOException.class).until(() -> {
-            try (RawConnection client = new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.clientPort()))) {
-                if (client.openSession(30_000) == null) {
-                    return false;
-                }
-                client.send(request);
-                assertThat(Reply.decode(request.opcode(), Bytes.wrap(client.read())).err()).isZero();
-                return true;
-            }
-        });
+        await().atMost(Duration.ofSeconds(120))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> {
+                    try (RawConnection client = new RawConnection(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), server.clientPort()))) {
+                        if (client.openSession(30_000) == null) {
+                            return false;
+                        }
+                        client.send(request);
+                        assertThat(Reply.decode(request.opcode(), Bytes.wrap(client.read()))
+                                        .err())
+                                .isZero();
+                        return true;
+                    }
+                });
     }
 
     private static String status(TestEnsemble ensemble) {

@@ -69,7 +69,8 @@ class ExplainCommandTest {
                 out.getBuffer().setLength(0);
                 return explain("--data-dir", dirs, "--list");
             };
-            int status = await().atMost(Duration.ofSeconds(30)).until(list, exitCode -> out.toString().contains(" became the leader at "));
+            int status = await().atMost(Duration.ofSeconds(30))
+                    .until(list, exitCode -> out.toString().contains(" became the leader at "));
             assertThat(status).isZero();
         }
         assertThat(out.toString()).startsWith("Epoch 1: server ").contains(" became the leader at ");

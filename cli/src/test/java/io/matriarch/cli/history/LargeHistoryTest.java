@@ -63,7 +63,10 @@ class LargeHistoryTest {
     private Path run(String heap, String root) throws Exception {
         Path output = directory.resolve("output");
         long beginNanos = System.nanoTime();
-        try (ChildProcess history = ProcessCommand.java(Main.class, heap, "-XX:TieredStopAtLevel=4").arguments("history", root, "--from", directory.toString()).outputTo(output).start()) {
+        try (ChildProcess history = ProcessCommand.java(Main.class, heap, "-XX:TieredStopAtLevel=4")
+                .arguments("history", root, "--from", directory.toString())
+                .outputTo(output)
+                .start()) {
             assertThat(history.awaitExit(Duration.ofMinutes(30))).isZero();
         }
         System.out.printf(

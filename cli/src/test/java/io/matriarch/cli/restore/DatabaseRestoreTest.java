@@ -218,7 +218,8 @@ class DatabaseRestoreTest {
     void online_intoANewEnsemble_raisesTheEpoch_andSurvivesALostResponse() throws Exception {
         try (MatriarchServer server =
                         Restores.server(directory.resolve("new"), "admin.rateLimiterIntervalInMS=100000");
-                TcpProxy proxy = RestoreFaults.onAdminResponse(server.adminPort(), text -> text.contains("\"last_zxid\""))) {
+                TcpProxy proxy =
+                        RestoreFaults.onAdminResponse(server.adminPort(), text -> text.contains("\"last_zxid\""))) {
             assertThat(online(source, point, address(server), "http://" + proxy.connectString(), "--yes")
                             .succeeded()
                             .text())
@@ -258,11 +259,7 @@ class DatabaseRestoreTest {
                     directory.resolve("saved"),
                     "--yes");
             process.complete(Restores.start(
-                    directory.resolve("output"),
-                    List.of(),
-                    args,
-                    "--admin",
-                    "http://" + proxy.connectString()));
+                    directory.resolve("output"), List.of(), args, "--admin", "http://" + proxy.connectString()));
             assertThat(process.join().waitFor()).as(fatal).isNotIn(0, 1, 2);
             try (ZooKeeper client = superuser(address(server))) {
                 assertThat(client.exists("/app", false) != null).as(fatal).isEqualTo(fatal.contains("last_zxid"));
@@ -396,7 +393,10 @@ class DatabaseRestoreTest {
         List<Object> args = List.of("--from", source, "--at", point, "--data-dir", target, "--epoch", 8, "--yes");
         int files = Restores.random().nextInt(4);
         Process process = Restores.start(directory.resolve("output"), List.of(), args);
-        await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(1)).until(() -> !process.isAlive() || Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length > files);
+        await().atMost(Duration.ofSeconds(120))
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !process.isAlive()
+                        || Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length > files);
         process.destroyForcibly().waitFor();
 
         if (!Files.exists(target.resolve("version-2"))) {

@@ -90,7 +90,11 @@ final class Restores {
 
     /** Starts the command in a new JVM. */
     static Process start(Path log, List<String> jvmOptions, Object... args) {
-        return ProcessCommand.java(Restores.class, jvmOptions.toArray(String[]::new)).arguments(words(args)).outputTo(log).start().process();
+        return ProcessCommand.java(Restores.class, jvmOptions.toArray(String[]::new))
+                .arguments(words(args))
+                .outputTo(log)
+                .start()
+                .process();
     }
 
     public static void main(String[] args) {

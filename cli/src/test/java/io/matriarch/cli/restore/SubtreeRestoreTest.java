@@ -218,7 +218,8 @@ class SubtreeRestoreTest {
         Map<String, String> saved = new TreeMap<>();
         Zxid point = lockedSubtree(saved);
         AtomicInteger writes = new AtomicInteger();
-        try (ClientProxy proxy = RestoreFaults.onWrite(server.clientPort(), index -> writes.getAndIncrement() == lostWrite)) {
+        try (ClientProxy proxy =
+                RestoreFaults.onWrite(server.clientPort(), index -> writes.getAndIncrement() == lostWrite)) {
             restoreVia(proxy.connectString(), point, "--path", "/app", "--yes", auth(directory, "any:one"))
                     .succeeded();
             assertThat(writes.get()).isGreaterThan(lostWrite);

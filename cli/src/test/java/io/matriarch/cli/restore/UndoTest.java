@@ -524,8 +524,7 @@ class UndoTest {
             return process.join().waitFor() != 0;
         })) {
             command.set(command.indexOf(address(server)), proxy.connectString());
-            process.complete(
-                    Restores.start(directory.resolve("output"), List.of(), command, "--yes"));
+            process.complete(Restores.start(directory.resolve("output"), List.of(), command, "--yes"));
             process.join().waitFor();
         }
         assertThat(directory.resolve("output")).content().contains("interrupted", "/app may be restored", "again");

@@ -122,11 +122,12 @@ class SidecarExamplesTest {
     }
 
     private ChildProcess sidecar(TestEnsemble ensemble) {
-        ChildProcess sidecar = start(ProcessCommand.java(Main.class).arguments(
-                "sidecar",
-                "--servers=" + ensemble.connectString(),
-                "--session-timeout=4s",
-                "--listen=" + directory.resolve("socket")));
+        ChildProcess sidecar = start(ProcessCommand.java(Main.class)
+                .arguments(
+                        "sidecar",
+                        "--servers=" + ensemble.connectString(),
+                        "--session-timeout=4s",
+                        "--listen=" + directory.resolve("socket")));
         sidecar.awaitLine("listening on");
         return sidecar;
     }

@@ -241,7 +241,11 @@ class WitnessServiceTest {
     }
 
     private Process candidate(Path socket) {
-        return ProcessCommand.java(KilledCandidate.class, "-Dmatriarch.witness=" + socket).arguments(ensemble.connectString()).separateErrors().start().process();
+        return ProcessCommand.java(KilledCandidate.class, "-Dmatriarch.witness=" + socket)
+                .arguments(ensemble.connectString())
+                .separateErrors()
+                .start()
+                .process();
     }
 
     /** Leaves a will with the host's witness, without being told to, and waits. */

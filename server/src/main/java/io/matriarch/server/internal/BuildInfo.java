@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param commitDate the committer date, or null if it is unknown; in whole minutes, because the server's version string has no seconds
  * @param isModified whether the sources had uncommitted changes
  */
-public record BuildInfo(String version, @Nullable String commit, @Nullable Instant commitDate, boolean isModified) {
+public record BuildInfo(
+        String version, @Nullable String commit, @Nullable Instant commitDate, boolean isModified) {
     /** The text that replaces a missing value. */
     public static final String UNKNOWN = "unknown";
 

@@ -144,7 +144,8 @@ class ListenersTest {
     }
 
     private void dialUntilAccepted(String host) throws Exception {
-        try (Socket socket = await().ignoreExceptionsInstanceOf(IOException.class).until(() -> new Socket(InetAddress.getByName(host), port), Socket::isConnected)) {
+        try (Socket socket = await().ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> new Socket(InetAddress.getByName(host), port), Socket::isConnected)) {
             Channel channel = accepted.poll(10, TimeUnit.SECONDS);
             assertThat(channel).isNotNull();
             assertThat(channel.remoteAddress().toString()).endsWith(":" + socket.getLocalPort());

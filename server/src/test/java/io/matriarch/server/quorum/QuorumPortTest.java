@@ -447,7 +447,9 @@ class QuorumPortTest {
     }
 
     private Socket dialWhenOpen() {
-        return await().atMost(Duration.ofSeconds(10)).ignoreException(ConnectException.class).until(this::dial, Socket::isConnected);
+        return await().atMost(Duration.ofSeconds(10))
+                .ignoreException(ConnectException.class)
+                .until(this::dial, Socket::isConnected);
     }
 
     private void onLoop(Runnable action) {

@@ -169,8 +169,8 @@ class KerberosTest {
         Instant start = Instant.now();
         Watch watch = new Watch(start);
         List<String> warnings = new ArrayList<>();
-        KerberosLogin login =
-                new KerberosLogin(realm.installSection("learner/localhost"), new KerberosModules(null), warnings::add, watch);
+        KerberosLogin login = new KerberosLogin(
+                realm.installSection("learner/localhost"), new KerberosModules(null), warnings::add, watch);
         Subject first = login.subject();
         Duration life = Duration.between(start, KerberosLogin.endOf(first));
         assertThat(life).isGreaterThan(Duration.ofMinutes(5));

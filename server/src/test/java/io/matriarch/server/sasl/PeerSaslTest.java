@@ -269,7 +269,10 @@ class PeerSaslTest {
 
     /** A port is bound a moment after it is told to open, and nobody dials again here. */
     private static void awaitListening(int port) throws IOException {
-        await().atMost(Duration.ofSeconds(20)).ignoreException(ConnectException.class).until(() -> dial(port), Socket::isConnected).close();
+        await().atMost(Duration.ofSeconds(20))
+                .ignoreException(ConnectException.class)
+                .until(() -> dial(port), Socket::isConnected)
+                .close();
     }
 
     private static Socket dial(int port) throws IOException {

@@ -122,7 +122,8 @@ public final class AccessRules {
 
     private static Acl withoutHash(Acl entry) {
         return new Acl(
-                entry.perms(), new Id(entry.id().scheme(), requireNonNull(entry.id().id()).replaceFirst(":.*", ":x")));
+                entry.perms(),
+                new Id(entry.id().scheme(), requireNonNull(entry.id().id()).replaceFirst(":.*", ":x")));
     }
 
     private static @Nullable String pathOf(Request request) {

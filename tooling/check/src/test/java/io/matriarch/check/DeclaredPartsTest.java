@@ -111,7 +111,12 @@ class DeclaredPartsTest {
         for (String file : List.of(Part.LIST, Part.SCRIPT, "tooling/check/parts/needs.sh")) {
             Files.copy(PROJECT.resolve(file), directory.resolve(file));
         }
-        return ProcessCommand.of("bash", Part.SCRIPT, "classes", suffix, "rest").in(directory).withJavaHome().separateErrors().run().output();
+        return ProcessCommand.of("bash", Part.SCRIPT, "classes", suffix, "rest")
+                .in(directory)
+                .withJavaHome()
+                .separateErrors()
+                .run()
+                .output();
     }
 
     private static boolean selects(String selection, String name) {

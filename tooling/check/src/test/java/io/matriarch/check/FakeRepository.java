@@ -86,7 +86,9 @@ final class FakeRepository {
             }
         }
         commit();
-        return ProcessCommand.of("sh", root.resolve("bin/release-check").toString()).withJavaHome().outputTo(root.resolveSibling("output"));
+        return ProcessCommand.of("sh", root.resolve("bin/release-check").toString())
+                .withJavaHome()
+                .outputTo(root.resolveSibling("output"));
     }
 
     /** Makes the parts that fail, hang or lack something pass from now on. */

@@ -31,6 +31,10 @@ class ShellCheckTest {
             }
         }
         assertThat(scripts).contains("bin/release-check", Part.SCRIPT);
-        ProcessCommand.of("shellcheck", "--external-sources", "--norc", "--format=gcc").arguments(scripts).in(PROJECT).run(Duration.ofMinutes(5)).checked();
+        ProcessCommand.of("shellcheck", "--external-sources", "--norc", "--format=gcc")
+                .arguments(scripts)
+                .in(PROJECT)
+                .run(Duration.ofMinutes(5))
+                .checked();
     }
 }

@@ -95,7 +95,9 @@ final class Adoption {
                 // So that the process is the server's.
                 matriarch.put(
                         server,
-                        shell(command.replace(START, "exec " + START)).appendOutputTo(server.log()).start());
+                        shell(command.replace(START, "exec " + START))
+                                .appendOutputTo(server.log())
+                                .start());
                 awaitServing(server);
                 continue;
             }

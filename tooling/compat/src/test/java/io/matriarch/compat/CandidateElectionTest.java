@@ -42,9 +42,9 @@ class CandidateElectionTest {
             ServerProcess newLeader = ensemble.leader();
             assertThat(newLeader).isNotSameAs(oldLeader);
             // A client reports its old connection until it notices the loss.
-        await().pollDelay(Duration.ofMillis(100))
-                .atMost(Clients.SERVING_BOUND)
-                .until(() -> candidates.stream().allMatch(Candidate::isConnected));
+            await().pollDelay(Duration.ofMillis(100))
+                    .atMost(Clients.SERVING_BOUND)
+                    .until(() -> candidates.stream().allMatch(Candidate::isConnected));
             assertEachWatchesItsPredecessor(candidates);
             assertThat(candidates).allMatch(Candidate::hasKeptSession);
 

@@ -32,13 +32,19 @@ record CommandRun(int exit, List<String> output) {
     }
 
     private static CommandRun run(Path launcher, Path input, String... arguments) {
-        ProcessResult result = ProcessCommand.of(launcher.toString()).arguments(arguments).inputFrom(input).run(BOUND);
+        ProcessResult result = ProcessCommand.of(launcher.toString())
+                .arguments(arguments)
+                .inputFrom(input)
+                .run(BOUND);
         return new CommandRun(result.exitCode(), result.lines());
     }
 
     /** Returns the arguments that a shell passes for a command line that {@code matriarch} has printed. */
     static List<String> argumentsOf(String line) {
-        return ProcessCommand.shell("matriarch() { printf '%s\\n' \"$@\"; }; " + line).separateErrors().run().lines();
+        return ProcessCommand.shell("matriarch() { printf '%s\\n' \"$@\"; }; " + line)
+                .separateErrors()
+                .run()
+                .lines();
     }
 
     /** All it printed. */

@@ -87,7 +87,9 @@ class DocumentedWillsTest {
 
     private void assertLeavesAtOnce(String znode, String... command) throws Exception {
         ZooKeeper looker = new ZooKeeper(SERVERS.ensemble().connectString(), 30_000, event -> {});
-        try (ChildProcess witness = ProcessCommand.of(Installation.launcher().toString(), "witness", "--socket", socket().toString()).start()) {
+        try (ChildProcess witness = ProcessCommand.of(
+                        Installation.launcher().toString(), "witness", "--socket", socket().toString())
+                .start()) {
             witness.awaitLine("listening");
             try (ChildProcess program = ProcessCommand.of(command).start()) {
                 assertThat(program.awaitLine("")).isEqualTo("ready");

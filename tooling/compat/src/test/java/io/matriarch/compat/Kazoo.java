@@ -20,11 +20,14 @@ public final class Kazoo {
     public static boolean isInstalled(String... modules) {
         List<String> all = new ArrayList<>(List.of(modules));
         all.add("kazoo");
-        return ProcessCommand.of(PYTHON, "-c", "import " + String.join(", ", all)).succeeds();
+        return ProcessCommand.of(PYTHON, "-c", "import " + String.join(", ", all))
+                .succeeds();
     }
 
     /** Returns the command for a script in the test resources. */
     public static ProcessCommand script(String script, String... arguments) {
-        return ProcessCommand.of(PYTHON, Path.of("src", "test", "resources", script).toString()).arguments(arguments);
+        return ProcessCommand.of(
+                        PYTHON, Path.of("src", "test", "resources", script).toString())
+                .arguments(arguments);
     }
 }

@@ -129,7 +129,9 @@ class LockLayoutTest {
     @Test
     void kazooLocks() throws Exception {
         assumeThat(Kazoo.isInstalled()).as("python3-kazoo is installed").isTrue();
-        try (ChildProcess kazoo = Kazoo.script("kazoo_locks.py", SERVERS.ensemble().connectString(), "/kazoo").start();
+        try (ChildProcess kazoo = Kazoo.script(
+                                "kazoo_locks.py", SERVERS.ensemble().connectString(), "/kazoo")
+                        .start();
                 BufferedReader replies = kazoo.reader();
                 PrintWriter commands = new PrintWriter(kazoo.input(), true)) {
             assertExclusive(session.lock("/kazoo", LockLayout.KAZOO)::tryAcquire, kazoo("Lock", commands, replies));

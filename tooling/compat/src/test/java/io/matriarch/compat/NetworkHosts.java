@@ -135,7 +135,9 @@ public final class NetworkHosts implements AutoCloseable {
         // The namespaces must also be deleted after a timeout has interrupted the test.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            ProcessCommand.of(command.split(" ")).run(Duration.ofSeconds(COMMAND_SECONDS)).checked();
+            ProcessCommand.of(command.split(" "))
+                    .run(Duration.ofSeconds(COMMAND_SECONDS))
+                    .checked();
             return "";
         } catch (UncheckedIOException | IllegalStateException e) {
             return String.valueOf(e.getMessage());

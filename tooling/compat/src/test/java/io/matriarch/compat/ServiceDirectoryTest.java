@@ -69,7 +69,8 @@ class ServiceDirectoryTest {
                 assertThat(found.getPayload()).isEqualTo("blue");
                 registered.close();
                 awaitList(seen, List.of(their));
-                await().atMost(Duration.ofSeconds(10)).until(() -> discovery.queryForInstances("billing").size() == 1);
+                await().atMost(Duration.ofSeconds(10))
+                        .until(() -> discovery.queryForInstances("billing").size() == 1);
             }
             awaitList(seen, List.of());
         }

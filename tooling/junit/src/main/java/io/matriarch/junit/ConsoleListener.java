@@ -21,7 +21,9 @@ public final class ConsoleListener implements TestExecutionListener {
 
         private static ConsoleReport redirect() {
             OutputFile output = new OutputFile(Path.of(
-                    "target", "surefire-reports", "output-" + ProcessHandle.current().pid() + ".log"));
+                    "target",
+                    "surefire-reports",
+                    "output-" + ProcessHandle.current().pid() + ".log"));
             ConsoleReport report = new ConsoleReport(System.out, output, System::nanoTime);
             System.setOut(output.stream());
             System.setErr(output.stream());

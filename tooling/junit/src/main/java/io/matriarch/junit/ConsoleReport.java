@@ -52,7 +52,8 @@ final class ConsoleReport implements TestExecutionListener {
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
         Long start = startPositions.remove(test);
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
-            executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
+            executionSkipped(
+                    test, result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             StringWriter trace = new StringWriter();
             result.getThrowable().ifPresent(failure -> failure.printStackTrace(new PrintWriter(trace)));
@@ -65,7 +66,8 @@ final class ConsoleReport implements TestExecutionListener {
     private static String name(TestIdentifier test) {
         TestSource source = test.getSource().orElse(null);
         if (source instanceof MethodSource method) {
-            String invocation = test.getDisplayName().startsWith(method.getMethodName()) ? "" : " " + test.getDisplayName();
+            String invocation =
+                    test.getDisplayName().startsWith(method.getMethodName()) ? "" : " " + test.getDisplayName();
             return method.getClassName() + "#" + method.getMethodName() + invocation;
         }
         return source instanceof ClassSource type ? type.getClassName() : test.getDisplayName();

@@ -43,9 +43,10 @@ public final class WorkBudget implements BeforeEachCallback, AfterEachCallback {
                 .addAndGet(bytes);
         long budgetBytes = budgetMegabytes(context).orElseThrow() << 20;
         if (totalBytes > budgetBytes && totalBytes - bytes <= budgetBytes) {
-            throw new AssertionError(context.getRequiredTestMethod().getName() + " allocated " + (totalBytes >> 20)
-                    + " MB, but a test of 'mvn test' may allocate " + (budgetBytes >> 20)
-                    + " MB. Make it smaller, or annotate it with @VerifyTier. For one longer run, select it with -Dtest.");
+            throw new AssertionError(
+                    context.getRequiredTestMethod().getName() + " allocated " + (totalBytes >> 20)
+                            + " MB, but a test of 'mvn test' may allocate " + (budgetBytes >> 20)
+                            + " MB. Make it smaller, or annotate it with @VerifyTier. For one longer run, select it with -Dtest.");
         }
     }
 

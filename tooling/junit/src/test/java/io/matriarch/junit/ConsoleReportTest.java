@@ -97,19 +97,24 @@ class ConsoleReportTest {
 
     @Test
     void skippedTestShowsTheReason() {
-        assertThat(run(Samples.class, "aborts")).contains("Samples#aborts", "requires kazoo").hasLineCount(1);
+        assertThat(run(Samples.class, "aborts"))
+                .contains("Samples#aborts", "requires kazoo")
+                .hasLineCount(1);
     }
 
     @Test
     void progressIsPrintedOncePerInterval() {
         clockNanos.addAndGet(ConsoleReport.PROGRESS_INTERVAL_NANOS);
-        assertThat(run(Samples.class, "passes")).contains(Samples.class.getName()).hasLineCount(1);
+        assertThat(run(Samples.class, "passes"))
+                .contains(Samples.class.getName())
+                .hasLineCount(1);
         assertThat(run(Samples.class, "passes")).isEmpty();
     }
 
     private String run(Class<?> type, String method) {
         console.reset();
-        LauncherFactory.create().execute(request().selectors(selectMethod(type, method)).build(), report);
+        LauncherFactory.create()
+                .execute(request().selectors(selectMethod(type, method)).build(), report);
         return console.toString(UTF_8);
     }
 

@@ -66,7 +66,8 @@ class ApiChangesTest {
     }
 
     private static DynamicTest removes(String entry, String before, String after) {
-        return dynamicTest(before + " -> " + after, () -> assertThat(compile(ORIGINAL.replace(before, after)).missing(listed))
+        return dynamicTest(before + " -> " + after, () -> assertThat(
+                        compile(ORIGINAL.replace(before, after)).missing(listed))
                 .anyMatch(missing -> missing.contains(entry)));
     }
 

@@ -82,7 +82,11 @@ final class ApiEntries {
             return words(access, "enum");
         }
         if (type.isRecord()) {
-            return words(access, Stream.of(type.getRecordComponents()).map(RecordComponent::getName).collect(joining(", ", "record(", ")")));
+            return words(
+                    access,
+                    Stream.of(type.getRecordComponents())
+                            .map(RecordComponent::getName)
+                            .collect(joining(", ", "record(", ")")));
         }
         return type.isInterface()
                 ? words(access, sealed, "interface")
@@ -95,7 +99,11 @@ final class ApiEntries {
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             ClassNode node = new ClassNode();
             new ClassReader(in).accept(node, ClassReader.SKIP_CODE);
-            return node.fields.stream().filter(other -> other.name.equals(field.getName())).findFirst().orElseThrow().value;
+            return node.fields.stream()
+                    .filter(other -> other.name.equals(field.getName()))
+                    .findFirst()
+                    .orElseThrow()
+                    .value;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -106,7 +114,9 @@ final class ApiEntries {
             return label + " \"" + text.replace("\r", "\\r").replace("\n", "\\n") + "\"";
         }
         // deepToString formats arrays of any type.
-        return value == null ? "" : label + " " + Arrays.deepToString(new Object[] {value}).replaceAll("^\\[|]$", "");
+        return value == null
+                ? ""
+                : label + " " + Arrays.deepToString(new Object[] {value}).replaceAll("^\\[|]$", "");
     }
 
     private static String typeParameters(TypeVariable<?>[] variables) {

@@ -51,7 +51,10 @@ record Compilation(Path directory, List<Finding> findings) {
     static Compilation run(List<Path> sources, List<String> checks, Path directory, Compilation... dependencies) {
         // The libraries come last, because dist replaces classes of ZooKeeper.
         String libraries = System.getProperty("java.class.path");
-        String classPath = Stream.of(dependencies).map(other -> other.directory() + File.pathSeparator).collect(joining()) + libraries;
+        String classPath = Stream.of(dependencies)
+                        .map(other -> other.directory() + File.pathSeparator)
+                        .collect(joining())
+                + libraries;
         List<String> options = new ArrayList<>(checks);
         options.addAll(List.of("--release", "17", "-parameters", "-proc:none", "-d", directory.toString()));
         options.addAll(List.of("-classpath", classPath, "-processorpath", libraries));

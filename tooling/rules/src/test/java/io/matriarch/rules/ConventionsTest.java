@@ -21,7 +21,9 @@ class ConventionsTest {
     @Test
     void classNames_useMeaningfulStandardWords() {
         // Public classes of these modules cannot be renamed.
-        List<String> frozen = Repository.entries("public-api.txt").stream().map(entry -> entry.split(" ")[0]).toList();
+        List<String> frozen = Repository.entries("public-api.txt").stream()
+                .map(entry -> entry.split(" ")[0])
+                .toList();
         assertThat(MainClasses.ALL.stream()
                         .filter(type -> !frozen.contains(type.getName()))
                         .map(JavaClass::getSimpleName)
@@ -45,8 +47,11 @@ class ConventionsTest {
     void tests_useTheHarnessToStartProcessesToWaitAndForKerberos() {
         assertThat(TestClasses.ALL.stream()
                         .flatMap(type -> type.getAccessesFromSelf().stream())
-                        .filter(access -> access.getTarget().getFullName().matches(
-                                ".*\\.(ProcessBuilder\\.<init>|Runtime\\.exec|Awaitility\\.|SimpleKdcServer\\.).*"))
+                        .filter(
+                                access -> access.getTarget()
+                                        .getFullName()
+                                        .matches(
+                                                ".*\\.(ProcessBuilder\\.<init>|Runtime\\.exec|Awaitility\\.|SimpleKdcServer\\.).*"))
                         .map(access -> access.getDescription()))
                 .as("use ProcessCommand, Await or KerberosRealm")
                 .isEmpty();

@@ -38,7 +38,8 @@ final class LintOptions {
     /** Returns the modules in {@code -Dlint.modules}, by default all, and none with {@code -Dmatriarch.quick}. The others are only compiled. */
     static List<String> checkedModules() {
         List<String> all = Repository.modules();
-        String value = System.getProperty("lint.modules", Boolean.getBoolean("matriarch.quick") ? "none" : String.join(",", all));
+        String value = System.getProperty(
+                "lint.modules", Boolean.getBoolean("matriarch.quick") ? "none" : String.join(",", all));
         List<String> selected = value.equals("none") ? List.of() : List.of(value.split(",", -1));
         if (!all.containsAll(selected)) {
             throw new IllegalArgumentException(
@@ -62,7 +63,8 @@ final class LintOptions {
         // javac splits a plugin's arguments at white space, so the pattern must not contain any.
         return Repository.modules().stream()
                 .filter(module -> !checked.contains(module))
-                .map(module -> Repository.sourceDirectory(module).toUri().getPath().replaceAll("[^\\w/]", ".") + ".*")
+                .map(module ->
+                        Repository.sourceDirectory(module).toUri().getPath().replaceAll("[^\\w/]", ".") + ".*")
                 .collect(joining("|", "(", ")"));
     }
 }

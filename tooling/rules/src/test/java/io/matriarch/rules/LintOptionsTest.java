@@ -28,17 +28,19 @@ class LintOptionsTest {
 
     @Test
     void mainCode_getsAllChecks() throws IOException {
-        assertThat(findings(LintOptions.forMainCode(), "Planted")).satisfiesExactlyInAnyOrder(
-                finding -> assertThat(finding).contains("Planted.java:3:", "redundant cast"),
-                finding -> assertThat(finding).contains("Planted.java:4:", "[ArrayEquals]"),
-                finding -> assertThat(finding).contains("Planted.java:5:", "[NullAway]"));
+        assertThat(findings(LintOptions.forMainCode(), "Planted"))
+                .satisfiesExactlyInAnyOrder(
+                        finding -> assertThat(finding).contains("Planted.java:3:", "redundant cast"),
+                        finding -> assertThat(finding).contains("Planted.java:4:", "[ArrayEquals]"),
+                        finding -> assertThat(finding).contains("Planted.java:5:", "[NullAway]"));
     }
 
     @Test
     void tests_getAllChecksExceptNullAway() throws IOException {
-        assertThat(findings(LintOptions.forTests(), "Planted")).satisfiesExactlyInAnyOrder(
-                finding -> assertThat(finding).contains("redundant cast"),
-                finding -> assertThat(finding).contains("[ArrayEquals]"));
+        assertThat(findings(LintOptions.forTests(), "Planted"))
+                .satisfiesExactlyInAnyOrder(
+                        finding -> assertThat(finding).contains("redundant cast"),
+                        finding -> assertThat(finding).contains("[ArrayEquals]"));
     }
 
     @Test

@@ -18,11 +18,13 @@ class LintTest {
         Map<String, List<Compilation.Finding>> findings = SourceSet.ALL.stream()
                 .flatMap(sources -> sources.compiled().findings().stream())
                 .collect(Collectors.groupingBy(LintTest::moduleOf));
-        return LintOptions.checkedModules().stream().map(module -> dynamicTest(module, () -> {
-            if (findings.containsKey(module)) {
-                throw new AssertionError("Findings in " + module + ":\n" + Compilation.Finding.format(findings.get(module)));
-            }
-        }));
+        return LintOptions.checkedModules().stream()
+                .map(module -> dynamicTest(module, () -> {
+                    if (findings.containsKey(module)) {
+                        throw new AssertionError(
+                                "Findings in " + module + ":\n" + Compilation.Finding.format(findings.get(module)));
+                    }
+                }));
     }
 
     private static String moduleOf(Compilation.Finding finding) {

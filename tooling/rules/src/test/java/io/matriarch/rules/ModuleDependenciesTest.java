@@ -114,7 +114,8 @@ class ModuleDependenciesTest {
                 "com.sun.management..",
                 "org.HdrHistogram..",
                 "org.awaitility..",
-                "org.apache.kerby..", "org.apache.zookeeper.client..");
+                "org.apache.kerby..",
+                "org.apache.zookeeper.client..");
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.matriarch.harness..", "io.matriarch.bench..")

@@ -18,7 +18,8 @@ class NullAwayExemptionsTest {
 
     @Test
     void everyEntry_hasAFile() {
-        assertThat(exempt.stream().filter(file -> !Files.isRegularFile(Repository.root().resolve(file))))
+        assertThat(exempt.stream()
+                        .filter(file -> !Files.isRegularFile(Repository.root().resolve(file))))
                 .as("entries without a file: delete them from nullaway-exempt.txt")
                 .isEmpty();
     }
@@ -26,7 +27,9 @@ class NullAwayExemptionsTest {
     @Test
     void noEntry_wasAdded() {
         String original = String.join(" ", Repository.entries("nullaway-exempt.hashes"));
-        assertThat(hash(original)).as("nullaway-exempt.hashes has changed: restore it").isEqualTo("5c8c6a70d2");
+        assertThat(hash(original))
+                .as("nullaway-exempt.hashes has changed: restore it")
+                .isEqualTo("5c8c6a70d2");
         assertThat(exempt.stream().filter(file -> !original.contains(hash(file))))
                 .as("new entries in nullaway-exempt.txt: delete them, and fix NullAway's findings in these files")
                 .isEmpty();

@@ -27,9 +27,11 @@ final class PublicApi {
     private static final Pattern MODULES = Pattern.compile("io\\.matriarch\\.(server|candidate|testkit|spring)\\..*");
 
     /** The entries that the published Javadoc covers. The types of other modules that they name are API too. */
-    private static final Pattern DOCUMENTED = Pattern.compile("io\\.matriarch\\.(testkit\\.|server\\.(auth\\.|config\\.|[A-Z])).*");
+    private static final Pattern DOCUMENTED =
+            Pattern.compile("io\\.matriarch\\.(testkit\\.|server\\.(auth\\.|config\\.|[A-Z])).*");
 
-    private static final Pattern OTHER_MODULE_TYPE = Pattern.compile("io\\.matriarch\\.(wire|core|storage)(\\.[\\w$]+)+");
+    private static final Pattern OTHER_MODULE_TYPE =
+            Pattern.compile("io\\.matriarch\\.(wire|core|storage)(\\.[\\w$]+)+");
     private static final Set<Type> IMPLIED_SUPERTYPES = Set.of(Object.class, Record.class, Enum.class);
     private static final String INTERNAL = "io.matriarch.server.internal.Internal";
 
@@ -40,7 +42,8 @@ final class PublicApi {
     /** The classes were imported from the directory. */
     PublicApi(JavaClasses classes, Path directory) throws IOException, ClassNotFoundException {
         this.classes = classes;
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, PublicApi.class.getClassLoader())) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.toUri().toURL()}, PublicApi.class.getClassLoader())) {
             for (JavaClass type : classes) {
                 if (MODULES.matcher(type.getName()).matches()) {
                     add(loader.loadClass(type.getName()));
@@ -54,7 +57,9 @@ final class PublicApi {
 
     /** Returns the listed entries that no longer exist. Marking a listed member as internal does not release it from the list. */
     List<String> missing(List<String> listed) {
-        return listed.stream().filter(entry -> !offered.contains(entry) && !internal.contains(entry)).toList();
+        return listed.stream()
+                .filter(entry -> !offered.contains(entry) && !internal.contains(entry))
+                .toList();
     }
 
     /** Returns the entries that are neither listed nor internal. */
@@ -81,14 +86,16 @@ final class PublicApi {
 
     /** A supertype that is not API has no entries, so its members and supertypes count as the owner's. */
     private void addContents(Class<?> owner, Class<?> declaring) {
-        Stream.<Member[]>of(declaring.getDeclaredFields(), declaring.getDeclaredMethods(), owner.getDeclaredConstructors())
+        Stream.<Member[]>of(
+                        declaring.getDeclaredFields(), declaring.getDeclaredMethods(), owner.getDeclaredConstructors())
                 .flatMap(Arrays::stream)
                 .filter(member -> isAccessible(member.getModifiers()) && !member.isSynthetic())
                 .filter(member -> !isOverridden(owner, member))
                 .forEach(member -> (isInternal(member) ? internal : offered).add(ApiEntries.ofMember(owner, member)));
         Stream.concat(Stream.ofNullable(declaring.getGenericSuperclass()), Stream.of(declaring.getGenericInterfaces()))
                 .forEach(supertype -> {
-                    Class<?> raw = (Class<?>) (supertype instanceof ParameterizedType generic ? generic.getRawType() : supertype);
+                    Class<?> raw = (Class<?>)
+                            (supertype instanceof ParameterizedType generic ? generic.getRawType() : supertype);
                     if (!isApi(raw)) {
                         addContents(owner, raw);
                     } else if (!IMPLIED_SUPERTYPES.contains(raw)) {
@@ -100,9 +107,10 @@ final class PublicApi {
     private static boolean isOverridden(Class<?> owner, Member member) {
         return member instanceof Method method
                 && method.getDeclaringClass() != owner
-                && Stream.of(owner.getDeclaredMethods()).anyMatch(own -> !own.isSynthetic()
-                        && own.getName().equals(method.getName())
-                        && Arrays.equals(own.getParameterTypes(), method.getParameterTypes()));
+                && Stream.of(owner.getDeclaredMethods())
+                        .anyMatch(own -> !own.isSynthetic()
+                                && own.getName().equals(method.getName())
+                                && Arrays.equals(own.getParameterTypes(), method.getParameterTypes()));
     }
 
     private boolean isApi(Class<?> type) {
@@ -125,7 +133,8 @@ final class PublicApi {
         // The annotation is not visible to reflection.
         JavaClass declaring = classes.get(member.getDeclaringClass());
         if (member instanceof Field field) {
-            return isInternal(field.getType()) || declaring.getField(field.getName()).isAnnotatedWith(INTERNAL);
+            return isInternal(field.getType())
+                    || declaring.getField(field.getName()).isAnnotatedWith(INTERNAL);
         }
         Class<?>[] parameters = ((Executable) member).getParameterTypes();
         if (Stream.of(parameters).anyMatch(this::isInternal)) {

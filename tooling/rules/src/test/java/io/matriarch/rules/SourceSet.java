@@ -13,7 +13,8 @@ final class SourceSet {
     private static final Path DIST_SOURCES = Repository.sourceDirectory("dist");
     private static final Path JMH_SOURCES = Repository.sourceDirectory("tooling/bench/jmh");
 
-    static final SourceSet MAIN = mainCode("main", file -> !file.startsWith(DIST_SOURCES) && !file.startsWith(JMH_SOURCES));
+    static final SourceSet MAIN =
+            mainCode("main", file -> !file.startsWith(DIST_SOURCES) && !file.startsWith(JMH_SOURCES));
 
     /** Separate, because it declares ZooKeeper's packages as {@code @NullMarked}, which is not true of ZooKeeper's own classes. */
     private static final SourceSet DIST = mainCode("dist", file -> file.startsWith(DIST_SOURCES), MAIN);
@@ -46,7 +47,10 @@ final class SourceSet {
     synchronized Compilation compiled() {
         if (compilation == null) {
             compilation = Compilation.run(
-                    sources, checks, directory, dependencies.stream().map(SourceSet::compiled).toArray(Compilation[]::new));
+                    sources,
+                    checks,
+                    directory,
+                    dependencies.stream().map(SourceSet::compiled).toArray(Compilation[]::new));
         }
         return compilation;
     }

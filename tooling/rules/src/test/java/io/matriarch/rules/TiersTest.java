@@ -42,7 +42,9 @@ class TiersTest {
 
     @Test
     void testsWithSocketsOrProcesses_areInALaterTier() {
-        assertThat(users(SLOW, type -> !type.isAnnotatedWith(VerifyTier.class) && !type.isAnnotatedWith(ReleaseTier.class)))
+        assertThat(users(
+                        SLOW,
+                        type -> !type.isAnnotatedWith(VerifyTier.class) && !type.isAnnotatedWith(ReleaseTier.class)))
                 .as("test classes that need @VerifyTier")
                 .isEmpty();
     }

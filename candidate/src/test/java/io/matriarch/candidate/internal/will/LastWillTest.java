@@ -105,7 +105,8 @@ class LastWillTest {
     }
 
     private ProcessCommand javaCommand(List<String> javaOptions) {
-        return ProcessCommand.java(MortalCandidate.class, javaOptions.toArray(String[]::new)).arguments(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS));
+        return ProcessCommand.java(MortalCandidate.class, javaOptions.toArray(String[]::new))
+                .arguments(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS));
     }
 
     private static void assertLeads(BufferedReader output) throws IOException {
@@ -119,7 +120,15 @@ class LastWillTest {
     }
 
     private static ProcessHandle witnessOf(Process leader, long other) {
-        return await("a witness").atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> leader.children().filter(child -> child.pid() != other).findFirst(), Optional::isPresent).orElseThrow();
+        return await("a witness")
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(1))
+                .until(
+                        () -> leader.children()
+                                .filter(child -> child.pid() != other)
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private void awaitEnd(String znode) throws Exception {
@@ -273,7 +282,8 @@ class LastWillTest {
     }
 
     private void signal(String name, long to) throws Exception {
-        assertThat(start(ProcessCommand.of("/bin/kill", "-" + name, Long.toString(to))).waitFor())
+        assertThat(start(ProcessCommand.of("/bin/kill", "-" + name, Long.toString(to)))
+                        .waitFor())
                 .isZero();
     }
 

@@ -111,8 +111,7 @@ class FourLetterWordsTest {
 
     @Test
     void versionKeepsTheShapeThatToolsMatch() {
-        String date =
-                BuildInfo.CURRENT.commit() == null ? "an unknown date" : "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC";
+        String date = BuildInfo.CURRENT.commit() == null ? "an unknown date" : "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC";
         assertThat(ServerVersion.text()).matches("3\\.\\d+\\.\\d+-matriarch-\\S+, built on " + date);
     }
 

@@ -47,7 +47,10 @@ class EtcdLoadTest {
 
     private static long version(InetSocketAddress server, String key) {
         String output = ProcessCommand.of(
-                "etcdctl", "--endpoints", "http://127.0.0.1:" + server.getPort(), "get", key, "-w", "fields").env("ETCDCTL_API", "3").run().output();
+                        "etcdctl", "--endpoints", "http://127.0.0.1:" + server.getPort(), "get", key, "-w", "fields")
+                .env("ETCDCTL_API", "3")
+                .run()
+                .output();
         return output.lines()
                 .filter(line -> line.startsWith("\"Version\""))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))

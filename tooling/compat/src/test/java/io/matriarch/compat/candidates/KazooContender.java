@@ -21,11 +21,12 @@ final class KazooContender implements Contender {
         this.cable = cable;
         this.witness = witness;
         process = Kazoo.script(
-                "kazoo_contender.py",
-                cable.connectString(),
-                path,
-                name,
-                Integer.toString(MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS)).start();
+                        "kazoo_contender.py",
+                        cable.connectString(),
+                        path,
+                        name,
+                        Integer.toString(MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS))
+                .start();
         commands = new PrintWriter(process.input(), true);
         Thread reader = new Thread(this::read, name);
         reader.setDaemon(true);

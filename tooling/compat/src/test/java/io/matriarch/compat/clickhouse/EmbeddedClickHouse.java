@@ -47,7 +47,11 @@ final class EmbeddedClickHouse implements AutoCloseable {
         }
         log = directory.resolve("clickhouse.log");
         Path modules = Path.of(System.getProperty(PROPERTY), "node_modules").toAbsolutePath();
-        process = ProcessCommand.of("node", "session.js").in(directory).env("NODE_PATH", modules.toString()).errorsTo(log).start();
+        process = ProcessCommand.of("node", "session.js")
+                .in(directory)
+                .env("NODE_PATH", modules.toString())
+                .errorsTo(log)
+                .start();
         queries = process.input();
         replies = process.reader();
     }

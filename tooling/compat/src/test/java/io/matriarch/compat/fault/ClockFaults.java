@@ -154,7 +154,9 @@ class ClockFaults {
                     "sh",
                     "-c"));
             command.add("echo led with $MATRIARCH_FENCING_TOKEN >> '" + leaders + "' && exec sleep 100000");
-            candidates.add(ProcessCommand.of(command).outputTo(leaders.resolveSibling("candidate" + i + ".log")).start());
+            candidates.add(ProcessCommand.of(command)
+                    .outputTo(leaders.resolveSibling("candidate" + i + ".log"))
+                    .start());
         }
         await("a candidate leads").atMost(Clients.SERVING_BOUND).until(() -> Files.exists(leaders));
     }

@@ -70,7 +70,9 @@ class LoadFaults {
                 CompletableFuture.supplyAsync(() -> load(ensemble, Load.Kind.MIX), threads));
         await().pollInterval(Duration.ofSeconds(1))
                 .atMost(DURATION.plusMinutes(10))
-                .failFast(() -> assertThat(StandingLine.ofAll(ensemble)).as("who leads, since when").isEqualTo(before))
+                .failFast(() -> assertThat(StandingLine.ofAll(ensemble))
+                        .as("who leads, since when")
+                        .isEqualTo(before))
                 .until(() -> loads.stream().anyMatch(CompletableFuture::isDone));
         // An election breaks connections, and so the load: it is the better reason.
         assertThat(StandingLine.ofAll(ensemble)).as("who leads, since when").isEqualTo(before);

@@ -34,7 +34,9 @@ record ProcessFootprint(long liveBytes, long residentBytes, int threads, int des
     /** The sum at the end of the histogram: {@code Total 73563 5117016}. */
     private static long liveBytes(long pid) throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        String answer = ProcessCommand.of(jcmd.toString(), Long.toString(pid), "GC.class_histogram").run().output();
+        String answer = ProcessCommand.of(jcmd.toString(), Long.toString(pid), "GC.class_histogram")
+                .run()
+                .output();
         return answer.lines()
                 .filter(line -> line.startsWith("Total"))
                 .map(line -> line.strip().split("\\s+"))

@@ -35,7 +35,8 @@ final class SmallDisk implements AutoCloseable {
         String script = "mount -t tmpfs -o size=" + megabytes + "m none '" + directory + "' && echo " + text + " > '"
                 + directory.resolve(file) + "' && echo ready && exec cat";
         assumeTrue(ProcessCommand.find("unshare").isPresent(), "needs unshare");
-        ChildProcess holder = ProcessCommand.of("unshare", "-rm", "sh", "-c", script).start();
+        ChildProcess holder =
+                ProcessCommand.of("unshare", "-rm", "sh", "-c", script).start();
         String answer = holder.reader().readLine();
         assumeTrue("ready".equals(answer), "no file system can be mounted in a namespace of ours: " + answer);
         return new SmallDisk(directory, holder);
@@ -57,7 +58,10 @@ final class SmallDisk implements AutoCloseable {
     }
 
     private void run(String script) {
-        ProcessCommand.shell(script).wrappedIn(words()).run(Duration.ofSeconds(BOUND_SECONDS)).checked();
+        ProcessCommand.shell(script)
+                .wrappedIn(words())
+                .run(Duration.ofSeconds(BOUND_SECONDS))
+                .checked();
     }
 
     @Override

@@ -39,7 +39,8 @@ class KazooLoginTest {
     }
 
     private static String login(String hosts, String user, String password) throws IOException, InterruptedException {
-        try (ChildProcess client = Kazoo.script("kazoo_login.py", hosts, user, password).start()) {
+        try (ChildProcess client =
+                Kazoo.script("kazoo_login.py", hosts, user, password).start()) {
             boolean isOver = client.process().waitFor(BOUND_SECONDS, TimeUnit.SECONDS);
             return isOver
                     ? new String(client.process().getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip()

@@ -28,7 +28,8 @@ public final class Await {
         return Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval((count, last) -> Duration.ofMillis(Math.min(count * INTERVAL_STEP_MILLIS, MAX_INTERVAL_MILLIS)))
+                .pollInterval(
+                        (count, last) -> Duration.ofMillis(Math.min(count * INTERVAL_STEP_MILLIS, MAX_INTERVAL_MILLIS)))
                 .pollInSameThread()
                 // The default handler would catch the exceptions that concurrent tests throw on purpose.
                 .dontCatchUncaughtExceptions();

@@ -103,7 +103,8 @@ public final class ChildProcess implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for " + command + ":\n" + output() + errors(), e);
+            throw new IllegalStateException(
+                    "interrupted while waiting for " + command + ":\n" + output() + errors(), e);
         }
         throw new IllegalStateException(command + " did not exit within " + timeout + ":\n" + output() + errors());
     }

@@ -27,7 +27,8 @@ class ChildProcessesTest {
 
     @Test
     void aSignalEndsTheProcessesAndThenTheirFilesGo() throws Exception {
-        try (ChildProcess bench = ProcessCommand.java(Bench.class).separateErrors().start()) {
+        try (ChildProcess bench =
+                ProcessCommand.java(Bench.class).separateErrors().start()) {
             String[] words = bench.awaitLine("").split(" ", 2);
             assertThat(Path.of(words[1])).isDirectory();
 

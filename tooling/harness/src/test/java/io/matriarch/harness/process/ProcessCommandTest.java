@@ -29,7 +29,8 @@ class ProcessCommandTest {
     @Test
     void close_killsDescendants() {
         ProcessHandle descendant;
-        try (ChildProcess parent = ProcessCommand.shell("sleep 100 & echo $!; wait").start()) {
+        try (ChildProcess parent =
+                ProcessCommand.shell("sleep 100 & echo $!; wait").start()) {
             descendant = ProcessHandle.of(Long.parseLong(parent.awaitLine(""))).orElseThrow();
         }
         // An orphan that is not reaped counts as alive, but has no command.
@@ -40,6 +41,8 @@ class ProcessCommandTest {
     void missingProgram_doesNotSucceed() {
         assertThat(ProcessCommand.find("no-such-program")).isEmpty();
         assertThat(ProcessCommand.of("no-such-program").succeeds()).isFalse();
-        assertThat(ProcessCommand.of(ProcessCommand.find("true").orElseThrow().toString()).succeeds()).isTrue();
+        assertThat(ProcessCommand.of(ProcessCommand.find("true").orElseThrow().toString())
+                        .succeeds())
+                .isTrue();
     }
 }
