@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.backup.agent.ScriptedHistory;
 import io.matriarch.backup.agent.TestDisk;
 import io.matriarch.backup.archive.BackupManifest;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --list} and {@code --verify} on a backup with two ranges, and on damaged versions of it. */
+@VerifyTier
 class BackupInspectionTest {
     @TempDir
     private Path directory;
