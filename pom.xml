@@ -303,6 +303,8 @@
                   <exclude>module-info.class</exclude>
                 </excludes>
               </filter>
+              <!-- The shaded module has its own copy. -->
+              <filter><artifact>io.matriarch:*-classes</artifact><excludes><exclude>META-INF/LICENSE</exclude></excludes></filter>
             </filters>
           </configuration>
           <executions>
