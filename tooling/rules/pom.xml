@@ -9,11 +9,13 @@
   </parent>
   <artifactId>matriarch-rules</artifactId>
   <name>Matriarch :: rules</name>
-  <description>Lint, and checks of the architecture, the public API and the manual. They wait for no module of the product.</description>
+  <description>Lint, and checks of the architecture, the public API and the manual. They depend only on the harness, so they start early.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The linters need five CPU minutes, and may share one CPU with the tests of other modules. -->
+    <surefire.timeout>2400</surefire.timeout>
     <!-- Huge pages exist only on Linux, and other systems ignore the option. -->
     <test.jvm.memory>-XX:+UseSerialGC -Xms2g -Xmx2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.memory>
     <!--
@@ -77,5 +79,6 @@
     </dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-inmemory</artifactId><version>${shedlock.version}</version></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

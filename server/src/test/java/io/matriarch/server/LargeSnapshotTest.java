@@ -238,7 +238,7 @@ class LargeSnapshotTest {
     }
 
     private void awaitWrites(int count) {
-        await().atMost(Duration.ofSeconds(180)).until(() -> written.get() >= count);
+        await().atMost(Duration.ofMinutes(3)).until(() -> written.get() >= count);
     }
 
     // --- the end -----------------------------------------------------------------------------------------------------

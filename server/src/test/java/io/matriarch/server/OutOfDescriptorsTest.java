@@ -68,7 +68,7 @@ class OutOfDescriptorsTest {
 
     /** The server may need a moment to start, and later to notice that there is room again. */
     private static BlockingClient connect(int port) {
-        return await().atMost(Duration.ofSeconds(120))
+        return await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsMatching(e -> e instanceof EOFException || e instanceof SocketException)
                 .until(() -> new BlockingClient(port, 30_000), Objects::nonNull);
     }

@@ -74,7 +74,7 @@ class KeeperStatusTest {
 
     /** Sends the request until it succeeds, because an election can close the connection. */
     private static void write(TestServer server, Request request) {
-        await().atMost(Duration.ofSeconds(120))
+        await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     try (RawConnection client = new RawConnection(

@@ -393,7 +393,7 @@ class DatabaseRestoreTest {
         List<Object> args = List.of("--from", source, "--at", point, "--data-dir", target, "--epoch", 8, "--yes");
         int files = Restores.random().nextInt(4);
         Process process = Restores.start(directory.resolve("output"), List.of(), args);
-        await().atMost(Duration.ofSeconds(120))
+        await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> !process.isAlive()
                         || Objects.requireNonNullElse(staged.toFile().list(), new String[0]).length > files);

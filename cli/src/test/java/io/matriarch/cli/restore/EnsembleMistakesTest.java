@@ -209,13 +209,13 @@ class EnsembleMistakesTest {
                     "--save-dir",
                     directory,
                     "--yes");
-            await().atMost(Duration.ofSeconds(180))
+            await().atMost(Duration.ofMinutes(3))
                     .until(() -> !mistake.isAlive() || Files.readString(output).contains("--end-wait --servers"));
             mistake.destroyForcibly().waitFor();
 
             List<List<String>> commands = printed("restore", Files.readString(output));
             Process undo = Restores.start(output, List.of(), commands.get(0));
-            await().atMost(Duration.ofSeconds(180))
+            await().atMost(Duration.ofMinutes(3))
                     .until(() -> !undo.isAlive() || Files.readString(output).contains("continues after that wait"));
             restore(commands.get(1)).succeeded();
             assertThat(undo.waitFor()).as(Files.readString(output)).isZero();

@@ -5,19 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the alerts and dashboards in the monitoring directory. Its try.sh runs them against real servers. */
 @VerifyTier
@@ -55,29 +53,12 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void alerts_passTheirTests(@TempDir Path directory) throws IOException, InterruptedException {
-        Optional<Path> promtool = Stream.of(
-                        System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(entry -> Path.of(entry, "promtool"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        assumeTrue(promtool.isPresent(), "promtool is not on the PATH");
-        List<String> command = new ArrayList<>(List.of(promtool.orElseThrow().toString(), "test", "rules"));
+    void alerts_passTheirTests() throws IOException {
+        assumeTrue(ProcessCommand.find("promtool").isPresent(), "promtool is not on the PATH");
+        List<String> command = new ArrayList<>(List.of("promtool", "test", "rules"));
         files(MONITORING.resolve("test"), ".yml").forEach(file -> command.add(file.toString()));
-        Path output = directory.resolve("output");
 
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(10, TimeUnit.MINUTES))
-                    .as("promtool finished")
-                    .isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        ProcessCommand.of(command).run(Duration.ofMinutes(10)).checked();
     }
 
     /** A range query ends with the last value before an outage, and Grafana would show that value. */
