@@ -85,7 +85,7 @@ final class StatusText {
         table.dropIfWiderThan(width, "fsync ms");
         table.lines().forEach(out::println);
         if (isWithoutVersions) {
-            versions(servers);
+            versions(ensemble.servers());
         }
     }
 

@@ -38,6 +38,17 @@ class MixedBuildsTest {
     }
 
     @Test
+    void text_claimsNoBuildForAServerThatIsDown() {
+        EnsembleReport partial = Reports.ensemble(
+                Reports.down(1),
+                Reports.apache(2, PeerState.FOLLOWING, NEW + ", built on 2027-01-05 14:30 UTC", 1),
+                Reports.apache(3, PeerState.LEADING, NEW + ", built on 2027-01-05 14:30 UTC", 1));
+        StringWriter out = new StringWriter();
+        new StatusText(new PrintWriter(out)).print(partial, null, List.of());
+        assertThat(out.toString()).containsIgnoringWhitespaces("modified): server 2, server 3");
+    }
+
+    @Test
     void json_hasSeparateFieldsForTheCommit() throws IOException {
         JsonNode servers = new JsonMapper()
                 .readTree(new StatusJson().of(ensemble, null, List.of()))
