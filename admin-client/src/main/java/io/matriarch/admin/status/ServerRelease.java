@@ -42,7 +42,7 @@ public record ServerRelease(
         BuildInfo build = new BuildInfo(
                 parts.group("release"),
                 parts.group("commit"),
-                parseDate(parts.group("date")),
+                parts.group("commit") == null ? null : parseDate(parts.group("date")),
                 parts.group("modified") != null);
         return new ServerRelease(MATRIARCH, build.version(), build);
     }

@@ -31,6 +31,9 @@ public final class ProcessInfo {
             "user.home",
             "user.dir");
 
+    /** Monitors parse the date, so a build without a commit must have one too. */
+    private static final String NO_DATE = "1970-01-01 00:00 UTC";
+
     private ProcessInfo() {}
 
     /** Returns the version, for example {@code 3.9.5-matriarch-0.2.0-COMMIT, built on 2027-01-05 14:30 UTC}. */
@@ -45,7 +48,7 @@ public final class ProcessInfo {
     static String versionOf(BuildInfo build) {
         return COMPATIBLE_WITH + "-matriarch-" + build.version() + "-"
                 + Objects.toString(build.commit(), BuildInfo.UNKNOWN) + (build.isModified() ? "-modified" : "")
-                + ", built on " + build.dateText();
+                + ", built on " + (build.commitDate() == null ? NO_DATE : build.dateText());
     }
 
     /** Returns the JVM and system properties by name, without the server version and the host name. */

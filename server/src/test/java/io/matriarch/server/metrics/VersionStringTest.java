@@ -27,7 +27,7 @@ class VersionStringTest {
                 .containsExactly(
                         "3.9.5-matriarch-1.2.3-rc.1-" + COMMIT + ", built on 2027-01-05 14:30 UTC",
                         "3.9.5-matriarch-1.2.3-SNAPSHOT-" + COMMIT + "-modified, built on 2027-01-05 14:30 UTC",
-                        "3.9.5-matriarch-1.2.3-unknown, built on an unknown date");
+                        "3.9.5-matriarch-1.2.3-unknown, built on 1970-01-01 00:00 UTC");
     }
 
     @ParameterizedTest

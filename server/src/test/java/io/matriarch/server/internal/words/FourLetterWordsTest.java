@@ -9,7 +9,6 @@ import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.internal.BuildInfo;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -111,8 +110,8 @@ class FourLetterWordsTest {
 
     @Test
     void versionKeepsTheShapeThatToolsMatch() {
-        String date = BuildInfo.CURRENT.commit() == null ? "an unknown date" : "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC";
-        assertThat(ServerVersion.text()).matches("3\\.\\d+\\.\\d+-matriarch-\\S+, built on " + date);
+        assertThat(ServerVersion.text())
+                .matches("3\\.\\d+\\.\\d+-matriarch-\\S+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC");
     }
 
     @Test
