@@ -4,6 +4,7 @@ import io.matriarch.candidate.ClientFactory;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.FipsMode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,12 +163,14 @@ public final class ClientSettings {
         }
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
         HostProvider provider = chosen == null ? null : chosen.get();
-        if (provider == null) {
-            return new ZooKeeper(connectString, timeoutMillis, watcher, effective);
+        if (provider != null) {
+            RecordingHostProvider seen = new RecordingHostProvider(provider);
+            hostsInUse.accept(seen);
+            provider = seen;
+        } else {
+            provider = new ServerRotation(servers().addresses(), InetAddress::getAllByName);
         }
-        RecordingHostProvider seen = new RecordingHostProvider(provider);
-        hostsInUse.accept(seen);
-        return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, effective);
+        return new LeaseAwareClient(connectString, timeoutMillis, watcher, provider, effective);
     }
 
     /** Returns the last will for the session of {@code client}. */

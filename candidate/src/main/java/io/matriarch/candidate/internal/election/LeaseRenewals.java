@@ -19,6 +19,7 @@ final class LeaseRenewals {
     private static final int CHECK_BYTES = 20;
 
     private final Session session;
+    private final ConfirmationTimeout timeout;
     private final List<Renewal> waiting = new ArrayList<>();
 
     private final Runnable flush = this::flush;
@@ -27,6 +28,8 @@ final class LeaseRenewals {
 
     private LeaseRenewals(Session session) {
         this.session = session;
+        this.timeout = new ConfirmationTimeout(session);
+        session.follow(timeout);
     }
 
     /** The instance that belongs to {@code session}. */
@@ -58,25 +61,31 @@ final class LeaseRenewals {
         send(batch);
     }
 
-    private static void send(List<Renewal> batch) {
+    private void send(List<Renewal> batch) {
         List<Op> checks = new ArrayList<>();
         // No lambdas here: linking one takes a millisecond, and the first confirmation can be part of a failover.
         for (Renewal renewal : batch) {
             checks.add(Op.check(renewal.path, -1));
         }
-        batch.get(0)
-                .client
-                .multi(checks, (code, path, context, results) -> answered(batch, ResultCodes.codeOf(code)), null);
+        ZooKeeper client = batch.get(0).client;
+        ConfirmationTimeout.Confirmation timed = timeout.start(client);
+        client.multi(
+                checks,
+                (code, path, context, results) -> {
+                    answered(batch, ResultCodes.codeOf(code));
+                    timed.answered(ResultCodes.codeOf(code));
+                },
+                null);
     }
 
-    private static void answered(List<Renewal> batch, Code code) {
+    private void answered(List<Renewal> batch, Code code) {
         if (code == Code.OK || ResultCodes.isUnanswered(code) || batch.size() == 1) {
             for (Renewal renewal : batch) {
                 renewal.then.accept(code);
             }
         } else {
             // One failed check aborts the transaction, and says nothing about the other leases.
-            batch.forEach(renewal -> send(List.of(renewal)));
+            session.execute(() -> batch.forEach(renewal -> send(List.of(renewal))));
         }
     }
 }

@@ -1,12 +1,11 @@
 package io.matriarch.candidate.internal.session;
 
 import io.matriarch.candidate.Problem;
+import io.matriarch.candidate.internal.client.ClientInternals;
 import io.matriarch.candidate.internal.znode.HexIds;
 import io.matriarch.candidate.internal.znode.ResultCodes;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.zookeeper.ClientCnxn;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
@@ -117,13 +116,11 @@ public final class DataLossGuard implements SessionListener, SessionKeeper.Prepa
         }
     }
 
-    /** The highest zxid that the client has seen, or 0. ZooKeeper offers it only to subclasses, and a {@code ClientFactory} makes none. */
+    /** The highest zxid that the client has seen, or 0. */
     long lastZxid(ZooKeeper client) {
         try {
-            Field connection = ZooKeeper.class.getDeclaredField("cnxn");
-            connection.setAccessible(true);
-            return ((ClientCnxn) connection.get(client)).getLastZxid();
-        } catch (ReflectiveOperationException | RuntimeException e) {
+            return ClientInternals.lastZxid(client);
+        } catch (ReflectiveOperationException e) {
             keeper.warn(
                     "cannot check whether the servers have lost data, because the client's last zxid is not accessible: "
                             + e);

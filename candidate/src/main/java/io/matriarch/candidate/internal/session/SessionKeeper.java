@@ -133,7 +133,8 @@ public final class SessionKeeper {
         notifyListeners(listener -> listener.openFailed(what));
     }
 
-    void warn(String what) {
+    /** Reports a warning that concerns the whole session to all listeners. */
+    public void warn(String what) {
         notifyListeners(listener -> listener.warning(what));
     }
 

@@ -1,0 +1,62 @@
+package io.matriarch.candidate.internal.client;
+
+import java.lang.reflect.Field;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * Accesses the state of ZooKeeper's client that its API does not offer. The fields are the same from 3.5 to 3.10. A method throws
+ * ReflectiveOperationException if they are missing or not accessible.
+ */
+public final class ClientInternals {
+    private static final Pattern SERVER = Pattern.compile("remoteserver:[^/ ]*/(\\S+)");
+
+    private ClientInternals() {}
+
+    /** Returns the highest zxid that the client has seen, or 0. */
+    public static long lastZxid(ZooKeeper client) throws ReflectiveOperationException {
+        return connection(client).getLastZxid();
+    }
+
+    /** Returns the address of the client's server, for messages. */
+    public static String server(ZooKeeper client) {
+        Matcher found = SERVER.matcher(client.toString());
+        return found.find() ? found.group(1) : "(unknown)";
+    }
+
+    /** Makes the client leave its server as it does after a read timeout. The next connection restores that timeout. Does not block. */
+    public static void timeOutConnection(ZooKeeper client) throws ReflectiveOperationException {
+        field(ClientCnxn.class, "readTimeout").setInt(connection(client), 0);
+        // A request wakes the client's send thread, and makes the new value visible to it.
+        client.exists("/", false, (code, path, context, stat) -> {}, null);
+    }
+
+    /**
+     * Configures the next connection attempt. Call on the client's send thread.
+     *
+     * @param isImmediate whether to skip the client's random pause of up to a second
+     */
+    static void configureAttempt(ZooKeeper client, int timeoutMillis, boolean isImmediate)
+            throws ReflectiveOperationException {
+        ClientCnxn connection = connection(client);
+        field(ClientCnxn.class, "connectTimeout").setInt(connection, timeoutMillis);
+        Field sendThread = field(ClientCnxn.class, "sendThread");
+        field(sendThread.getType(), "isFirstConnect").setBoolean(sendThread.get(connection), isImmediate);
+    }
+
+    private static ClientCnxn connection(ZooKeeper client) throws ReflectiveOperationException {
+        return (ClientCnxn) field(ZooKeeper.class, "cnxn").get(client);
+    }
+
+    private static Field field(Class<?> owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getDeclaredField(name);
+        try {
+            field.setAccessible(true);
+        } catch (RuntimeException e) { // from the module system or a security manager
+            throw new ReflectiveOperationException(e);
+        }
+        return field;
+    }
+}
