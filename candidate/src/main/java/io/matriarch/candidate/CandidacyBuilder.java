@@ -30,7 +30,7 @@ public final class CandidacyBuilder {
             ElectionSession.@Nullable Builder ownSession, @Nullable ElectionSession sharedSession, String path) {
         this.ownSession = ownSession;
         this.sharedSession = sharedSession;
-        this.options = new CandidateOptions(path);
+        this.options = new CandidateOptions(path).operable();
     }
 
     /** Sets the requested session timeout. The default is 10 seconds, and the servers may grant another value. Not for a shared session. */
@@ -162,6 +162,16 @@ public final class CandidacyBuilder {
      */
     public CandidacyBuilder whileLeading(Task work) {
         options.whileLeading(work);
+        return this;
+    }
+
+    /**
+     * Runs {@code work} when an operator asks this leader to step down, for example to finish the requests in flight. It runs on its own
+     * thread while the lease is still renewed, so it may take any time. The leadership ends when it returns or throws. It is interrupted
+     * if the leadership ends earlier. By default the leadership ends at once, as it does in {@link Candidacy#close}.
+     */
+    public CandidacyBuilder drain(Task work) {
+        options.drain(work);
         return this;
     }
 

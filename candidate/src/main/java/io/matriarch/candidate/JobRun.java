@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.znode.JobControl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalInt;
@@ -32,7 +33,13 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
 
     /** Returns the process and host that ran it, without a note. */
     public String instanceName() {
-        return NOTE.matcher(instance).replaceFirst("");
+        String name = NOTE.matcher(instance).replaceFirst("");
+        return isManual() ? name.substring(0, name.length() - JobControl.MANUAL_NOTE.length()) : name;
+    }
+
+    /** Returns whether an operator requested the run. Its {@link #due} is then the time at which the leader accepted the request. */
+    public boolean isManual() {
+        return NOTE.matcher(instance).replaceFirst("").endsWith(JobControl.MANUAL_NOTE);
     }
 
     /** Returns the result of a {@link ScheduledJob.ExitCodeWork} that has finished, and otherwise empty. */

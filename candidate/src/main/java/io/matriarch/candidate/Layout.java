@@ -5,6 +5,8 @@ import io.matriarch.candidate.internal.znode.ZnodeNaming;
 /**
  * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). All candidates under one
  * path must use the same layout. In every layout, the sequence number decides the order. Locks have a {@link LockLayout}.
+ *
+ * <p>The unique part of a name is followed by the priority, if there is one, and by the process ID and host name.
  */
 public enum Layout {
     /** {@code _c_<uuid>-candidate-NNNNNNNNNN}: the default. */

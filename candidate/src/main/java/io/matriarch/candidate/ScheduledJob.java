@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.election.CandidateOptions;
 import io.matriarch.candidate.internal.job.JobInstance;
 import io.matriarch.candidate.internal.session.Session;
 import java.time.Duration;
@@ -7,7 +8,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -67,8 +70,8 @@ public final class ScheduledJob implements AutoCloseable {
         instance = new JobInstance(
                 builder.session,
                 builder.path,
-                new JobInstance.Settings(
-                        builder.schedule, builder.missedRuns, builder.retries, builder.overrun, builder.clock),
+                builder.election,
+                new JobInstance.Settings(builder.schedule, builder.missedRuns, builder.retries, builder.clock),
                 work);
     }
 
@@ -79,6 +82,11 @@ public final class ScheduledJob implements AutoCloseable {
      */
     public List<JobRun> runs() throws InterruptedException {
         return instance.runs();
+    }
+
+    /** Returns the leadership of the job, or empty unless this instance is the one that runs it at the moment. Does not block. */
+    public Optional<Leadership> leadership() {
+        return instance.leadership();
     }
 
     /** As {@link #close(Duration)}, with the session timeout. */
@@ -100,15 +108,16 @@ public final class ScheduledJob implements AutoCloseable {
         private final Session session;
         private final String path;
         private final Schedule schedule;
+        private final CandidateOptions election;
         private MissedRuns missedRuns = MissedRuns.RECENT;
         private int retries;
-        private Consumer<Leadership> overrun = leadership -> {};
         private InstantSource clock = InstantSource.system();
 
         Builder(Session session, String path, Schedule schedule) {
             this.session = session;
             this.path = path;
             this.schedule = schedule;
+            this.election = JobInstance.election(path);
         }
 
         /** Chooses which missed times are run late. The default is {@link MissedRuns#RECENT}. */
@@ -134,7 +143,22 @@ public final class ScheduledJob implements AutoCloseable {
 
         /** Sets the callback for a run that ignores its interrupt and blocks the job; see {@link CandidacyBuilder#overrun}. */
         public Builder overrun(Consumer<Leadership> callback) {
-            overrun = Objects.requireNonNull(callback, "callback");
+            election.overrun(callback);
+            return this;
+        }
+
+        /** Sets this instance's priority in the election of the job; see {@link CandidacyBuilder#priority}. */
+        public Builder priority(int value) {
+            election.priority(value);
+            return this;
+        }
+
+        /**
+         * Takes part only while {@code check} returns true; see {@link CandidacyBuilder#healthy(BooleanSupplier, Duration)}. A failed check
+         * interrupts a run on this instance.
+         */
+        public Builder healthy(BooleanSupplier check, Duration interval) {
+            election.healthy(check, interval);
             return this;
         }
 

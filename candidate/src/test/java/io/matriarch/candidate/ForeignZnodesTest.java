@@ -102,8 +102,8 @@ class ForeignZnodesTest extends TwoSessions {
                     layout.write(),
                     warnings::add,
                     List.of(
-                            layout.read().prefix(id, 0) + "0000000001",
-                            layout.write().prefix(id, 0) + "0000000002",
+                            layout.read().prefix(id, 0, null) + "0000000001",
+                            layout.write().prefix(id, 0, null) + "0000000002",
                             "nested"));
         }
         ElectionInternals.reportForeignZnodes(
@@ -112,8 +112,8 @@ class ForeignZnodesTest extends TwoSessions {
                 ZnodeNaming.CANDIDATE,
                 warnings::add,
                 List.of(
-                        ZnodeNaming.CANDIDATE.prefix(id, 7) + "0000000001",
-                        ZnodeNaming.WRITE.prefix(id, 0) + "0000000002"));
+                        ZnodeNaming.CANDIDATE.prefix(id, 7, null) + "0000000001",
+                        ZnodeNaming.WRITE.prefix(id, 0, null) + "0000000002"));
 
         assertThat(warnings).isEmpty();
     }

@@ -201,6 +201,12 @@ public final class BlockingRequests {
         return new Outcome(reply.code, reply.value, reply.wasRetried);
     }
 
+    /** Deletes a znode if {@code guard} passes, and returns whether this call did. After a lost reply, a missing znode counts as deleted. */
+    public boolean claim(Op guard, String path) throws KeeperException, InterruptedException {
+        Outcome outcome = multi(List.of(guard, Op.delete(path, -1)));
+        return outcome.isOk(Code.NONODE) || (outcome.wasRetried && outcome.failedAt(1, Code.NONODE));
+    }
+
     private static int failedOp(@Nullable List<OpResult> results) {
         for (int i = 0; results != null && i < results.size(); i++) {
             if (results.get(i) instanceof OpResult.ErrorResult error && error.getErr() != Code.OK.intValue()) {

@@ -338,13 +338,12 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.ResignRequested event) {
-            if (intent != Intent.LEAVE) {
-                intent = Intent.RESIGN;
-                restNanos = event.restNanos();
-                problem = null;
-                tenure.end("it resigned");
-                leaveOrList();
-            }
+            resign("it resigned", event.restNanos(), null);
+        }
+
+        @Override
+        public void on(CampaignEvent.HandoverRequested event) {
+            resign("an operator asked it to step down", event.restNanos(), event.successor());
         }
 
         @Override
@@ -385,7 +384,10 @@ final class Campaign {
         if (!own.isAmong(contenders, sessionId)) {
             missing(own::create);
         } else if (intent == Intent.LEAVE || intent == Intent.RESIGN) {
-            withdraw();
+            String to = intent == Intent.RESIGN ? successor : null;
+            if (to == null || !position.giveTo(contenders, String.valueOf(own.name()), to)) {
+                withdraw();
+            }
         } else if (intent == Intent.STEP_ASIDE) {
             stepAside(contenders, String.valueOf(own.name()));
         } else {
@@ -417,6 +419,22 @@ final class Campaign {
     }
 
     // --- Leaving ---
+
+    private void resign(String reason, long nanos, @Nullable String to) {
+        if (intent == Intent.LEAVE) {
+            return;
+        }
+        intent = Intent.RESIGN;
+        restNanos = nanos;
+        successor = tenure.lease() == null ? null : to; // only the leader may remove the candidates in between
+        problem = null;
+        tenure.end(reason);
+        if (successor == null) {
+            leaveOrList();
+        } else {
+            list(false);
+        }
+    }
 
     private void close() {
         if (intent != Intent.LEAVE) {

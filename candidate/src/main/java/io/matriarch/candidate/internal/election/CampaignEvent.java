@@ -136,6 +136,14 @@ sealed interface CampaignEvent {
         }
     }
 
+    /** An operator's request to step down and to rejoin after a pause. The candidate {@code successor} leads next if it is still waiting. */
+    record HandoverRequested(long restNanos, @Nullable String successor) implements CampaignEvent {
+        @Override
+        public void dispatchTo(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     record CloseRequested() implements CampaignEvent {
         @Override
         public void dispatchTo(Handler handler) {
@@ -176,6 +184,8 @@ sealed interface CampaignEvent {
         void on(ResignRequested event);
 
         void on(StepAsideRequested event);
+
+        void on(HandoverRequested event);
 
         void on(CloseRequested event);
     }

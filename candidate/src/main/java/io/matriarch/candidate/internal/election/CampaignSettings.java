@@ -1,7 +1,9 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The immutable settings of a campaign.
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
  * @param isSessionOwn whether the session serves only this campaign
  * @param blocks matches the earlier candidates that keep this one from leading; in an election, all
  * @param chroot the chroot of the session, or an empty string
+ * @param process appears in the name of the znode, unless it is null
  */
 public record CampaignSettings(
         String parent,
@@ -23,7 +26,8 @@ public record CampaignSettings(
         CampaignGoal goal,
         boolean isSessionOwn,
         Predicate<String> blocks,
-        String chroot) {
+        String chroot,
+        @Nullable ProcessIdentity process) {
     /** Makes every earlier candidate block this one. */
     public static final Predicate<String> ALL = name -> true;
 
@@ -35,7 +39,7 @@ public record CampaignSettings(
             CampaignGoal goal,
             boolean isSessionOwn,
             Predicate<String> blocks) {
-        this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "");
+        this(parent, naming, priority, isPreemptible, goal, isSessionOwn, blocks, "", null);
     }
 
     static CampaignSettings election(String parent) {

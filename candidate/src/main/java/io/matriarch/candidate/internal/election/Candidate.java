@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Problem;
@@ -37,6 +38,10 @@ public final class Candidate implements AutoCloseable {
     private final Campaign campaign;
     private final CampaignClient client;
     private final @Nullable ForeignZnodes foreign;
+
+    /** Null if operators cannot move this leadership. */
+    private final CandidacyBuilder.@Nullable Task drain;
+
     private final boolean hasTokens;
     private final Problems.Slot problem;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -64,6 +69,11 @@ public final class Candidate implements AutoCloseable {
     private volatile @Nullable Lease held;
     private @Nullable ScheduledFuture<?> timer;
 
+    /** Null unless the candidate leads, like {@link #handover}. */
+    private @Nullable LeaderWatch watch;
+
+    private @Nullable Handover handover;
+
     Candidate(CandidateOptions options, Session session, @Nullable DedicatedSession dedicated) {
         this.session = session;
         this.dedicated = dedicated;
@@ -74,8 +84,9 @@ public final class Candidate implements AutoCloseable {
         waiting = new LeadershipWaiters(session.userThreads());
         CampaignSettings settings = options.settings(session, isSessionOwn);
         hasTokens = settings.goal() != CampaignGoal.MEMBERSHIP;
+        drain = options.drain();
         problem = session.problems().newSlot();
-        foreign = options.isPathPrivate() ? null : new ForeignZnodes(session, path, settings.naming(), this::warn);
+        foreign = options.isPathPrivate() ? null : new ForeignZnodes(path, settings.naming(), this::warn);
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
         client = options.client(session, publisher, this::handle, this::recheck);
     }
@@ -163,6 +174,15 @@ public final class Candidate implements AutoCloseable {
         session.execute(() -> {
             if (isHealthy) { // else it is out of the election already, and must stay out
                 handle(new CampaignEvent.ResignRequested(restNanos));
+            }
+        });
+    }
+
+    /** Resigns because the task has returned by itself. A task that was drained leaves that to the handover. */
+    void taskReturned(Leadership leadership, Duration rest) {
+        session.execute(() -> {
+            if (leadership.isCurrent() && (handover == null || !handover.isAccepted())) {
+                handle(new CampaignEvent.ResignRequested(Deadline.nanos(rest)));
             }
         });
     }
@@ -300,17 +320,13 @@ public final class Candidate implements AutoCloseable {
             held = granted;
             waiting.grant(granted);
             listener.deliver(event);
-            if (foreign != null) {
-                foreign.startWatching(); // after the notifications, which are the critical path of a failover
-            }
+            startWatching(granted); // after the notifications, which are the critical path of a failover
             return;
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             held = null;
             steppedDown.complete(null);
             listener.deliverEnd((Lease) down.leadership(), event);
-            if (foreign != null) {
-                foreign.stopWatching();
-            }
+            stopWatching();
             return;
         } else if (event instanceof CandidacyEvent.Entered entered) {
             publisher.enteredAt(entered.path());
@@ -318,6 +334,36 @@ public final class Candidate implements AutoCloseable {
             queued.complete(null);
         }
         listener.deliver(event);
+    }
+
+    private void startWatching(Lease lease) {
+        if (drain != null) {
+            new LeaderRecorder(session, lease).start();
+            handover = new Handover(session, lease, drain, this::handle);
+        }
+        if (foreign != null || handover != null) {
+            watch = new LeaderWatch(session, path, this::inspect);
+        }
+    }
+
+    private void inspect(List<String> names) {
+        if (foreign != null) {
+            foreign.inspect(names);
+        }
+        if (handover != null) {
+            handover.inspect(names);
+        }
+    }
+
+    private void stopWatching() {
+        if (watch != null) {
+            watch.close();
+            watch = null;
+        }
+        if (handover != null) {
+            handover.close();
+            handover = null;
+        }
     }
 
     private final class Effects implements CampaignEffect.Handler {

@@ -7,6 +7,7 @@ import io.matriarch.candidate.internal.client.ClientSettings;
 import io.matriarch.candidate.internal.session.DedicatedSession;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.Limits;
+import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,6 +26,8 @@ public final class CandidateOptions {
     private final String path;
     private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
     private boolean isPathPrivate;
+    private boolean isOperable;
+    private CandidacyBuilder.Task drain = leadership -> {};
     private int priority;
     private boolean isPreemptible;
     private CampaignGoal goal = CampaignGoal.LEAD;
@@ -74,6 +77,23 @@ public final class CandidateOptions {
 
     boolean isPathPrivate() {
         return isPathPrivate;
+    }
+
+    /** Lets operators see the candidate's process and move its leadership. Not for the candidates inside locks, groups and shares. */
+    public CandidateOptions operable() {
+        isOperable = true;
+        return this;
+    }
+
+    /** Sets the work that precedes a handover that an operator has requested. */
+    public CandidateOptions drain(CandidacyBuilder.Task work) {
+        drain = Objects.requireNonNull(work, "work");
+        return this;
+    }
+
+    /** Null unless the candidate is {@link #operable}. */
+    CandidacyBuilder.@Nullable Task drain() {
+        return isOperable ? drain : null;
     }
 
     /** Sets the priority, from 0 (the default) to 9999. */
@@ -179,7 +199,15 @@ public final class CandidateOptions {
 
     CampaignSettings settings(Session session, boolean isSessionOwn) {
         return new CampaignSettings(
-                path, naming, priority, isPreemptible, goal, isSessionOwn, blocks, session.chroot());
+                path,
+                naming,
+                priority,
+                isPreemptible,
+                goal,
+                isSessionOwn,
+                blocks,
+                session.chroot(),
+                isOperable ? ProcessIdentity.current() : null);
     }
 
     public boolean hasListener() {

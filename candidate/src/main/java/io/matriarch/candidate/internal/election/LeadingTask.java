@@ -48,9 +48,7 @@ final class LeadingTask {
             failure = e;
         }
         returned.complete(null);
-        if (leadership.isCurrent()) {
-            candidate.resign(failure == null ? REST : REST_AFTER_FAILURE);
-        }
+        candidate.taskReturned(leadership, failure == null ? REST : REST_AFTER_FAILURE);
         if (failure != null) {
             UserThreads.reportUncaught(failure); // last, because the handler is user code too
         }

@@ -37,7 +37,7 @@ final class OwnZnode {
         this.ids = ids;
         this.outbox = outbox;
         this.parents = new ParentPath(settings.parent(), settings.naming().hasContainerParent());
-        this.prefix = settings.naming().prefix(ids.get(), settings.priority());
+        this.prefix = settings.naming().prefix(ids.get(), settings.priority(), settings.process());
     }
 
     /** Whether the znode existed according to the last reply. */
@@ -193,6 +193,6 @@ final class OwnZnode {
                     new FormerZnodes.Former(sessionId, isKnown() ? path() : pathPrefix(), !isKnown())));
         }
         gone();
-        prefix = settings.naming().prefix(ids.get(), settings.priority());
+        prefix = settings.naming().prefix(ids.get(), settings.priority(), settings.process());
     }
 }

@@ -9,17 +9,16 @@ import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.election.Candidate;
 import io.matriarch.candidate.internal.election.CandidateOptions;
 import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ResultCodes;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 
 /** One instance of a scheduled job: a candidate whose task is a {@link JobRunner}. Thread-safe. */
@@ -39,18 +38,18 @@ public final class JobInstance implements AutoCloseable {
      *
      * @param retries how often an abandoned run is repeated
      */
-    public record Settings(
-            Schedule schedule,
-            ScheduledJob.MissedRuns missedRuns,
-            int retries,
-            Consumer<Leadership> overrun,
-            InstantSource clock) {}
+    public record Settings(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int retries, InstantSource clock) {}
 
-    /** Joins the election of the job. */
-    public JobInstance(Session session, String path, Settings settings, Work work) {
+    /** Returns the default options for the election of the job at {@code path}. */
+    public static CandidateOptions election(String path) {
+        return new CandidateOptions(path + "/instances").privatePath().operable();
+    }
+
+    /** Joins the {@link #election} of the job. */
+    public JobInstance(Session session, String path, CandidateOptions election, Settings settings, Work work) {
         this.session = session;
         this.path = path;
-        String instance = "process " + ProcessHandle.current().pid() + " on " + ownHost();
+        String instance = ProcessIdentity.current().toString();
         runner = new JobRunner(
                 session,
                 path,
@@ -58,13 +57,15 @@ public final class JobInstance implements AutoCloseable {
                 new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
                 work,
                 settings.clock());
-        candidate = new CandidateOptions(path + "/instances")
-                .privatePath()
-                .content(instance)
-                .overrun(settings.overrun())
+        candidate = election.content(instance)
+                .drain(runner::drain)
                 .listener(runner.membership())
                 .whileLeading(runner)
                 .start(session);
+    }
+
+    public Optional<Leadership> leadership() {
+        return candidate.leadership();
     }
 
     /** Returns the last 50 runs on all instances, oldest first. */
@@ -101,14 +102,5 @@ public final class JobInstance implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         candidate.close();
-    }
-
-    /** The local host name, for messages. */
-    private static String ownHost() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "an unnamed host";
-        }
     }
 }

@@ -94,6 +94,11 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
         return at(later(position.from(), due));
     }
 
+    /** Returns the time of a run that an operator has requested. It follows all recorded runs, even if this clock is behind. */
+    static Instant manualTime(JobPosition position, Instant now) {
+        return later(now, position.from().plusNanos(1));
+    }
+
     /** Whether a stored position is usable. A library that does not know it may have led since, or a clock may have been ahead. */
     static boolean isCurrent(JobPosition position, List<JobRun> runs, Instant now) {
         return !position.from().isAfter(now.plus(CLOCK_TOLERANCE))

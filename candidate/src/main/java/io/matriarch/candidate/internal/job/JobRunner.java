@@ -3,11 +3,13 @@ package io.matriarch.candidate.internal.job;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.session.ChangeSignal;
 import io.matriarch.candidate.internal.session.Problems;
 import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.JobControl;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -35,6 +37,7 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final String path;
     private final String instance;
     private final JobHistory history;
+    private final BlockingRequests calls;
     private final JobPlanner planner;
     private final JobInstance.Work work;
     private final InstantSource clock;
@@ -51,6 +54,10 @@ final class JobRunner implements CandidacyBuilder.Task {
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
     private boolean isStopping;
+
+    /** The last leadership that an operator has asked to end. Guarded by this. */
+    private @Nullable Leadership drained;
+
     private volatile @Nullable Thread runningThread;
 
     JobRunner(
@@ -64,6 +71,7 @@ final class JobRunner implements CandidacyBuilder.Task {
         this.path = path;
         this.instance = instance;
         this.history = new JobHistory(session, path);
+        this.calls = new BlockingRequests(session);
         this.planner = planner;
         this.work = work;
         this.clock = clock;
@@ -80,6 +88,16 @@ final class JobRunner implements CandidacyBuilder.Task {
     synchronized CompletableFuture<Void> stop() {
         isStopping = true;
         return idle;
+    }
+
+    /** Starts no further run during this leadership, and waits for the current one. */
+    void drain(Leadership leadership) throws InterruptedException {
+        CompletableFuture<Void> ended;
+        synchronized (this) {
+            drained = leadership;
+            ended = idle;
+        }
+        TimeLimit.none(session).await(ended);
     }
 
     boolean isInsideRun() {
@@ -131,6 +149,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             }
             problem.clear();
             JobHistory.Snapshot stored = history.read(signal.scope());
+            List<String> controls = readControls();
             boolean wasMissing = false;
             while (leadership.isCurrent()) {
                 Instant now = clock.instant();
@@ -151,24 +170,36 @@ final class JobRunner implements CandidacyBuilder.Task {
                 JobPosition current = planner.at(position.from());
                 boolean hasGainedTime = current.next().isBefore(position.unscheduledUntil(now));
                 position = hasGainedTime ? current : position;
+                boolean isPaused = controls.contains(JobControl.PAUSED);
+                // The skipped times are stored, so that no later leader takes them for missed ones.
+                boolean isSkipping = isPaused && !current.next().isAfter(now);
+                position = isSkipping ? planner.at(now) : position;
                 if (hasGainedTime
+                        || isSkipping
                         || !runs.equals(stored.runs())
                         || !stored.reports().isEmpty()) {
                     if (write(stored, runs).isEmpty()) {
                         return;
                     }
                 } else {
-                    Instant due = planner.next(runs, position, failover, idleSince, now);
-                    if (due.isAfter(now)) {
+                    Instant due = isPaused ? current.next() : planner.next(runs, position, failover, idleSince, now);
+                    boolean isManual = due.isAfter(now) && controls.contains(JobControl.RUN_NOW);
+                    if (due.isAfter(now) && !isManual) {
                         if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
                             continue;
                         }
-                    } else if (!runOnce(stored, due)) {
+                    } else if (!runOnce(stored, isManual ? JobPlanner.manualTime(position, now) : due, isManual)) {
                         return;
                     }
                 }
                 stored = history.read(signal.scope());
+                controls = readControls();
             }
+        }
+
+        /** Lists and watches the znodes of {@link JobControl}. */
+        private List<String> readControls() throws KeeperException, InterruptedException {
+            return calls.children(path, signal.scope()).orElse(List.of());
         }
 
         /** Finds this leader's position and stores it, so that the next leader knows which times were scheduled. */
@@ -260,15 +291,31 @@ final class JobRunner implements CandidacyBuilder.Task {
         }
 
         /** Returns false if this instance must not continue. */
-        private boolean runOnce(JobHistory.Snapshot stored, Instant due) throws KeeperException, InterruptedException {
+        private boolean runOnce(JobHistory.Snapshot stored, Instant due, boolean isManual)
+                throws KeeperException, InterruptedException {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             synchronized (JobRunner.this) {
-                if (isStopping) {
+                if (isStopping || leadership.equals(drained)) {
                     return false;
                 }
                 idle = ended;
             }
-            JobRun run = new JobRun(due, clock.instant(), Duration.ZERO, JobRun.Outcome.RUNNING, instance);
+            try {
+                if (isManual && !calls.claim(leadership.guard(), path + "/" + JobControl.RUN_NOW)) {
+                    return calls.exists(leadership.path()) != null; // if so, the request was withdrawn
+                }
+                boolean repeatsManual = stored.runs().stream()
+                        .anyMatch(run -> run.isManual() && run.due().equals(due));
+                return recordAndRun(
+                        stored, due, isManual || repeatsManual ? instance + JobControl.MANUAL_NOTE : instance);
+            } finally {
+                ended.complete(null);
+            }
+        }
+
+        private boolean recordAndRun(JobHistory.Snapshot stored, Instant due, String runner)
+                throws KeeperException, InterruptedException {
+            JobRun run = new JobRun(due, clock.instant(), Duration.ZERO, JobRun.Outcome.RUNNING, runner);
             // From here on the run may be recorded even if no reply comes, so its outcome must be stored one way or the
             // other.
             JobRun unrecorded = JobRuns.notStarted(run);
@@ -296,7 +343,6 @@ final class JobRunner implements CandidacyBuilder.Task {
                 if (unrecorded != null) {
                     report(unrecorded);
                 }
-                ended.complete(null);
             }
         }
 

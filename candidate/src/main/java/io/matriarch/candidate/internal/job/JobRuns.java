@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The state changes and the stored form of a {@link JobRun}. */
-final class JobRuns {
+public final class JobRuns {
     private static final int FIELDS = 5;
     /** Follows the instance's name, because version 1 of the layout rejects an unknown outcome. */
     private static final String NOT_STARTED = " (not started)";
@@ -39,7 +39,7 @@ final class JobRuns {
     }
 
     /** Matches the records of the same attempt, whatever their outcome. */
-    static Predicate<JobRun> sameAttemptAs(JobRun run) {
+    public static Predicate<JobRun> sameAttemptAs(JobRun run) {
         return other -> run.due().equals(other.due()) && run.begun().equals(other.begun());
     }
 
@@ -58,7 +58,7 @@ final class JobRuns {
     }
 
     /** Parses {@link #textOf}. Throws IllegalStateException for an invalid line. */
-    static List<JobRun> parse(String text) {
+    public static List<JobRun> parse(String text) {
         return text.lines()
                 .map(line -> {
                     String[] fields = line.split(" ", FIELDS);

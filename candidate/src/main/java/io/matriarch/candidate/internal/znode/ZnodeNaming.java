@@ -83,17 +83,21 @@ public enum ZnodeNaming {
         return family != Family.KAZOO && family != Family.MESOS;
     }
 
-    /** A name without the sequence number. It is unique only if {@link #isProtected}. */
-    public String prefix(UUID id, int priority) {
+    /** A name without the sequence number. It is unique, and has the priority and the process, only if {@link #isProtected}. */
+    public String prefix(UUID id, int priority, @Nullable ProcessIdentity process) {
         if (label == null) {
             return start;
         }
         String unique = family == Family.KAZOO ? id.toString().replace("-", "") : id.toString();
-        return start + unique + (priority == 0 ? "" : String.format(Locale.ROOT, "-p%d", priority)) + label;
+        return start
+                + unique
+                + (priority == 0 ? "" : String.format(Locale.ROOT, "-p%d", priority))
+                + (process == null ? "" : process.tag())
+                + label;
     }
 
     /** The priority encoded in {@code name}, or 0. */
-    static int priorityOf(String name) {
+    public static int priorityOf(String name) {
         Matcher matcher = PRIORITY.matcher(name);
         return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     }

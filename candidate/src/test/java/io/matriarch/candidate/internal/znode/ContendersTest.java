@@ -57,13 +57,13 @@ class ContendersTest {
         UUID id = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
         for (Layout layout : Layout.values()) {
             if (Internals.of(layout).isProtected()) {
-                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 42) + "0000000001"))
+                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 42, null) + "0000000001"))
                         .as("%s", layout)
                         .isEqualTo(42);
-                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 0) + "0000000001"))
+                assertThat(ZnodeNaming.priorityOf(Internals.of(layout).prefix(id, 0, null) + "0000000001"))
                         .as("%s", layout)
                         .isZero();
-                assertThat(layout.isNameOf(Internals.of(layout).prefix(id, 42) + "0000000001"))
+                assertThat(layout.isNameOf(Internals.of(layout).prefix(id, 42, null) + "0000000001"))
                         .isTrue();
             }
         }

@@ -1,0 +1,71 @@
+package io.matriarch.candidate.internal.election;
+
+import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.session.WatchScope;
+import io.matriarch.candidate.internal.znode.ResultCodes;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+
+/** Reports the children of an election's path during one leadership, with a pause after each list. Used on the session's thread. */
+final class LeaderWatch {
+    /** A shorter leadership, like that of most locks, costs no request. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Extends the pause after a long list, so that a leader reads at most 100 names a second. */
+    private static final long PAUSE_PER_NAME_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Session session;
+    private final String parent;
+    private final Consumer<List<String>> listener;
+    private final WatchScope scope;
+    private boolean isPausing = true;
+    private boolean isDue = true;
+    private boolean isClosed;
+
+    /** Starts with a pause. */
+    LeaderWatch(Session session, String parent, Consumer<List<String>> listener) {
+        this.session = session;
+        this.parent = parent;
+        this.listener = listener;
+        this.scope = WatchScope.onSessionThread(session, path -> list(), this::list);
+        pause(PAUSE_NANOS);
+    }
+
+    void close() {
+        isClosed = true;
+        scope.close();
+    }
+
+    private void pause(long nanos) {
+        session.later(nanos, () -> {
+            isPausing = false;
+            if (isDue) {
+                list();
+            }
+        });
+    }
+
+    private void list() {
+        ZooKeeper client = session.keeper().present();
+        isDue = true;
+        if (isPausing || isClosed || client == null) {
+            return;
+        }
+        isPausing = true;
+        isDue = false;
+        session.services()
+                .childLists()
+                .list(client, parent, scope, (code, names) -> session.execute(() -> listed(code, names)));
+    }
+
+    private void listed(Code code, List<String> names) {
+        if (code == Code.OK && !isClosed) {
+            listener.accept(names);
+        }
+        isDue |= ResultCodes.isLoss(code);
+        pause(Math.max(PAUSE_NANOS, names.size() * PAUSE_PER_NAME_NANOS));
+    }
+}

@@ -1,0 +1,59 @@
+package io.matriarch.candidate.internal.znode;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The process behind a candidate. It is stored as {@code -PID@HOST} in the variable part of the znode's name, because the content belongs
+ * to the application. A candidate with such a name obeys {@link HandoverRequest}s and {@link JobControl}.
+ *
+ * <p>A dash in the host name is stored as a tilde, so that no library can mistake a part of it for a priority or a label.
+ */
+public record ProcessIdentity(long pid, String host) {
+    private static final int MAX_HOST_CHARS = 64;
+    private static final Pattern IN_NAME = Pattern.compile("-(\\d{1,18})@([A-Za-z0-9.~_]+?)(?=-|__)");
+
+    /** Returns the identity of this process. May block for a DNS lookup, except on Linux. */
+    public static ProcessIdentity current() {
+        return new ProcessIdentity(ProcessHandle.current().pid(), localHost());
+    }
+
+    private static String localHost() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+        } catch (IOException | RuntimeException notLinux) {
+            try {
+                return InetAddress.getLocalHost().getHostName();
+            } catch (UnknownHostException e) {
+                return "unknown";
+            }
+        }
+    }
+
+    /** Returns the process that a znode's name identifies. Empty for other libraries, earlier releases, locks and Mesos names. */
+    public static Optional<ProcessIdentity> inName(String name) {
+        Matcher found = IN_NAME.matcher(name);
+        return found.find()
+                ? Optional.of(new ProcessIdentity(
+                        Long.parseLong(found.group(1)), found.group(2).replace('~', '-')))
+                : Optional.empty();
+    }
+
+    /** The part of a name that {@link #inName} reads. */
+    public String tag() {
+        String stored =
+                host.substring(0, Math.min(host.length(), MAX_HOST_CHARS)).replaceAll("[^A-Za-z0-9._]|_(?=_|\\z)", "~");
+        return "-" + pid + "@" + (stored.isEmpty() ? "unknown" : stored);
+    }
+
+    @Override
+    public String toString() {
+        return "process " + pid + " on " + host;
+    }
+}
