@@ -97,7 +97,6 @@ class ForeignZnodesTest extends TwoSessions {
         UUID id = UUID.randomUUID();
         for (LockLayout layout : LockLayout.values()) {
             ElectionInternals.reportForeignZnodes(
-                    Internals.of(session),
                     "/lock",
                     layout.write(),
                     warnings::add,
@@ -107,7 +106,6 @@ class ForeignZnodesTest extends TwoSessions {
                             "nested"));
         }
         ElectionInternals.reportForeignZnodes(
-                Internals.of(session),
                 "/race",
                 ZnodeNaming.CANDIDATE,
                 warnings::add,

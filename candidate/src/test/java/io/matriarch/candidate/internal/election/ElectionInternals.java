@@ -10,7 +10,7 @@ public final class ElectionInternals {
     private ElectionInternals() {}
 
     public static void reportForeignZnodes(
-            Session session, String parent, ZnodeNaming own, Consumer<String> warnings, List<String> names) {
-        new ForeignZnodes(session, parent, own, warnings).inspect(names);
+            String parent, ZnodeNaming own, Consumer<String> warnings, List<String> names) {
+        new ForeignZnodes(parent, own, warnings).inspect(names);
     }
 }

@@ -234,6 +234,8 @@ final class ElectionWorld {
             if (hasHandovers && !isPaused && isLeading() && nodes.size() > 1) {
                 moves.add(new Move(
                         number, " steps aside", 1, () -> step(new CampaignEvent.StepAsideRequested(lastInQueue()))));
+                moves.add(new Move(
+                        number, " hands over", 1, () -> step(new CampaignEvent.HandoverRequested(1, lastInQueue()))));
             }
         }
 

@@ -1,0 +1,164 @@
+package io.matriarch.candidate;
+
+import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.harness.proxy.TcpProxy;
+import io.matriarch.junit.VerifyTier;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A lease survives any minority of silent servers. Each proxy stands for one server of an ensemble. */
+@Timeout(120)
+@VerifyTier
+class ServerLossTest {
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(20);
+
+    private final List<TcpProxy> proxies = new ArrayList<>();
+    private final List<CandidacyEvent> events = new CopyOnWriteArrayList<>();
+    private ApacheServer server;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        server = ApacheServer.start(directory, (int) SESSION_TIMEOUT.toMillis());
+    }
+
+    @AfterEach
+    void stop() {
+        proxies.forEach(TcpProxy::close);
+        server.close();
+    }
+
+    private ElectionSession.Builder through(int servers) {
+        for (int i = 0; i < servers; i++) {
+            proxies.add(new TcpProxy(server.port()));
+        }
+        return ElectionSession.builder(proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(",")))
+                .sessionTimeout(SESSION_TIMEOUT);
+    }
+
+    private Leadership lead(ElectionSession session) throws Exception {
+        return session.candidacy("/race").listener(events::add).start().nextLeadership().get();
+    }
+
+    /** Waits for a confirmation that is sent from now on, or for the end of the lease. */
+    private static void assertRenewed(Leadership leadership) {
+        long latestEndNanos = System.nanoTime() + SESSION_TIMEOUT.toNanos() / 2;
+        await().until(() -> !leadership.isCurrent() || System.nanoTime() + leadership.remaining().toNanos() - latestEndNanos > 0);
+        assertThat(leadership.isCurrent()).as("the lease is valid").isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void silentServer_isLeftAndNamed(boolean hasFactory) throws Exception {
+        ElectionSession.Builder builder = through(3);
+        try (ElectionSession session = (hasFactory ? builder.clientFactory(ZooKeeper::new) : builder).start()) {
+            Leadership leadership = lead(session);
+            TcpProxy used = proxies.stream().filter(proxy -> proxy.lastSentNanos() != 0).findFirst().orElseThrow();
+
+            used.dropTraffic();
+
+            assertRenewed(leadership);
+            await().until(() -> events.stream().anyMatch(event ->
+                    event instanceof CandidacyEvent.Warning warning && warning.message().contains(used.connectString())));
+        }
+    }
+
+    @Test
+    void threeSilentServersOfSeven_inTheWorstOrder_arePassed() throws Exception {
+        try (ElectionSession session = through(7).hosts(() -> new InOrder(7)).start()) {
+            Leadership leadership = lead(session);
+
+            proxies.subList(0, 3).forEach(TcpProxy::dropTraffic);
+
+            assertRenewed(leadership);
+        }
+    }
+
+    @Test
+    void loadBalancer_thatChoosesASilentServerAgain_isAskedOnceMore() throws Exception {
+        try (ElectionSession session = through(3).hosts(() -> new InOrder(1)).start()) {
+            Leadership leadership = lead(session);
+
+            proxies.subList(0, 2).forEach(TcpProxy::dropTraffic);
+
+            assertRenewed(leadership);
+        }
+    }
+
+    @Test
+    void ensembleThatIsSlowEverywhere_costsOneMoveAndNoLease() throws Exception {
+        try (ClientProxy slow = new ClientProxy(server.port());
+                ElectionSession session = ElectionSession.builder(slow.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+            Leadership leadership = lead(session);
+            AtomicInteger connects = new AtomicInteger();
+            slow.intercept(new ClientProxy.Interceptor() {
+                @Override
+                public ClientProxy.Cut on(ClientProxy.Request request) {
+                    long delayMillis = request.operation() == OpCode.multi ? SESSION_TIMEOUT.toMillis() / 7 : 0;
+                    return new CompletableFuture<ClientProxy.Cut>()
+                            .completeOnTimeout(ClientProxy.Cut.NONE, delayMillis, TimeUnit.MILLISECONDS)
+                            .join();
+                }
+
+                @Override
+                public ClientProxy.Cut onConnect() {
+                    connects.incrementAndGet();
+                    return ClientProxy.Cut.NONE;
+                }
+            });
+
+            assertRenewed(leadership);
+            assertRenewed(leadership);
+            assertThat(connects.get()).isLessThanOrEqualTo(1);
+        }
+    }
+
+    /** Returns the proxies in their order, and claims to know {@code size} addresses. */
+    private final class InOrder implements HostProvider {
+        private final int size;
+        private int attempts;
+
+        InOrder(int size) {
+            this.size = size;
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+
+        @Override
+        public InetSocketAddress next(long spinDelay) {
+            return new InetSocketAddress(InetAddress.getLoopbackAddress(), proxies.get(attempts++ % proxies.size()).port());
+        }
+
+        @Override
+        public void onConnected() {}
+
+        @Override
+        public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
+            return false;
+        }
+    }
+}
