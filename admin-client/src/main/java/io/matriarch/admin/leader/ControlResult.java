@@ -1,0 +1,45 @@
+package io.matriarch.admin.leader;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an operator's request.
+ *
+ * @param message whole sentences, which may contain text from znodes
+ * @param leader the first candidate when the election was last read
+ */
+public record ControlResult(Outcome outcome, String message, List<String> warnings, @Nullable CandidateZnode leader) {
+    /** The effect of a request. */
+    public enum Outcome {
+        /** The requested state was reached. */
+        DONE,
+        /** Nothing happened, because the request was not stored. */
+        REFUSED,
+        /** Nothing happened, because the leader did not accept the request in time. */
+        WITHDRAWN,
+        /** The leader accepted the request, but its effect was not visible in time. */
+        ACCEPTED,
+        /** The leader stepped down, but the intended candidate did not succeed it. */
+        OTHER_LEADER,
+        /** The request may or may not have had an effect. */
+        UNKNOWN
+    }
+
+    public ObjectNode toJson() {
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("outcome", outcome.name().toLowerCase(Locale.ROOT))
+                .put("message", message);
+        warnings.forEach(node.putArray("warnings")::add);
+        if (leader == null) {
+            node.putNull("leader");
+        } else {
+            leader.addIdentityTo(node.putObject("leader").put("znode", leader.path()));
+        }
+        return node;
+    }
+}
