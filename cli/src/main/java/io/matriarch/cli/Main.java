@@ -98,14 +98,18 @@ public final class Main implements Callable<Integer> {
         CommandLine commandLine = new CommandLine(new Main());
         // Options after the name of elect's COMMAND belong to that command.
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
-        commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
-                .versionProvider(new Version()));
+        addVersion(commandLine);
         ReleasedAbbreviations.addTo(commandLine);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         return ParserSettings.apply(commandLine)
                 .setUsageHelpWidth(Columns.ofTerminal())
                 .setAbbreviatedOptionsAllowed(true)
                 .setParameterExceptionHandler(Main::printUsageError);
+    }
+
+    private static void addVersion(CommandLine command) {
+        command.getCommandSpec().versionProvider(new Version());
+        command.getSubcommands().values().forEach(Main::addVersion);
     }
 
     @Override

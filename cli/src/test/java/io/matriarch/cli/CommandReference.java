@@ -29,9 +29,11 @@ final class CommandReference {
     }
 
     private static Stream<CommandSpec> runnable(CommandLine command) {
-        return command.getSubcommands().isEmpty()
-                ? Stream.of(command.getCommandSpec())
-                : command.getSubcommands().values().stream().distinct().flatMap(CommandReference::runnable);
+        CommandSpec spec = command.getCommandSpec();
+        boolean isGroup = !command.getSubcommands().isEmpty() && arguments(spec).isEmpty();
+        return Stream.concat(
+                isGroup ? Stream.empty() : Stream.of(spec),
+                command.getSubcommands().values().stream().distinct().flatMap(CommandReference::runnable));
     }
 
     String render() {

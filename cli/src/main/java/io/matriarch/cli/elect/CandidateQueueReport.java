@@ -1,15 +1,17 @@
 package io.matriarch.cli.elect;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.matriarch.candidate.JobRun;
+import io.matriarch.admin.leader.CandidateZnode;
+import io.matriarch.admin.leader.ElectionQueue;
+import io.matriarch.admin.leader.ElectionState;
+import io.matriarch.admin.leader.JobState;
+import io.matriarch.admin.leader.RunHistory;
 import io.matriarch.candidate.Layout;
-import io.matriarch.candidate.Member;
 import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.text.Hex;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the queue of candidates, as text of at most 100 columns or as JSON. */
+/** Prints the queue of candidates, as text or as JSON. */
 final class CandidateQueueReport {
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -28,7 +30,6 @@ final class CandidateQueueReport {
 
     private static final int DATA_WIDTH = 30;
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final String path;
     private final PrintWriter out;
     private final boolean isJson;
@@ -42,46 +43,79 @@ final class CandidateQueueReport {
     /**
      * Prints one state of the queue.
      *
-     * @param line the candidates, leader first
-     * @param leadsSince when the leader change was observed, or null if the leader was elected before this command started
-     * @param runs the runs of the job at this path, or null if it is no job
+     * @param observedSince when the leader change was observed, or null if the leader was elected before this command started
      */
-    void tell(List<Member> line, Instant now, @Nullable Instant leadsSince, @Nullable List<JobRun> runs) {
+    void print(LeaderView view, Instant now, @Nullable Instant observedSince) {
+        Instant recorded = view.state().leaderSince();
+        Instant leadsSince = recorded == null ? observedSince : recorded;
         if (isJson) {
-            tellJson(line, now, leadsSince, runs);
-        } else if (line.isEmpty()) {
-            out.println(TIME.format(now) + "  " + path + ": no candidates");
+            out.println(json(view, now, leadsSince));
         } else {
-            tellText(line, now, leadsSince);
-        }
-        if (!isJson && runs != null) {
-            JobRunsReport.print(runs, out);
+            printText(view, now, leadsSince);
         }
         out.flush();
     }
 
-    private void tellText(List<Member> line, Instant now, @Nullable Instant leadsSince) {
-        Member leader = line.get(0);
-        String data = CandidateDataText.text(leader.content(), DATA_WIDTH);
-        out.println(TIME.format(now) + "  " + path + ": " + (data.isEmpty() ? name(leader) : data) + " leads");
-        out.println("  term " + leader.sequence() + ", fencing token " + leader.czxid() + ", session "
-                + Hex.of(leader.sessionId()));
-        out.println("  znode " + name(leader));
-        Instant stands = Instant.ofEpochMilli(leader.createdMillis());
-        out.println(
-                leadsSince == null
-                        ? "  candidate since " + TIME.format(stands) + ", for " + span(stands, now)
-                        : "  leader since " + TIME.format(leadsSince) + ", for " + span(leadsSince, now));
+    private void printText(LeaderView view, Instant now, @Nullable Instant leadsSince) {
+        ElectionListing below = view.below();
+        out.print(TIME.format(now) + "  " + path + ": ");
+        if (view.leaderName().isPresent()) {
+            printQueue(view.state().queue(), now, leadsSince);
+        } else {
+            out.println(below == null || below.rows().isEmpty() ? "no candidates" : "no candidates here; below this path:");
+        }
+        JobState job = view.state().job();
+        Instant pausedSince = job == null ? null : job.pausedSince();
+        if (pausedSince != null) {
+            out.println("  paused since " + TIME.format(pausedSince) + ", for " + span(pausedSince, now)
+                    + (view.state().obstacle() == null ? "" : ", but the leader's older library ignores the pause"));
+        }
+        RunHistory history = view.history();
+        if (history != null) {
+            JobRunsReport.print(history.runs(), out);
+        }
+        if (below != null) {
+            below.print(out);
+        }
+    }
+
+    private void printQueue(ElectionQueue queue, Instant now, @Nullable Instant leadsSince) {
+        List<CandidateZnode> line = queue.candidates();
+        CandidateZnode leader = line.get(0);
+        String data = data(leader);
+        out.println((data.isEmpty() ? leader.label() : data) + " leads");
+        if (!data.isEmpty()) {
+            leader.process().ifPresent(process -> out.println("  " + process));
+        }
+        out.println("  term " + leader.sequence() + ", fencing token " + leader.stat().getCzxid() + ", session "
+                + Hex.of(leader.stat().getEphemeralOwner()) + priority(leader));
+        out.println("  znode " + leader.name());
+        Instant since = leadsSince == null ? joined(leader) : leadsSince;
+        out.println((leadsSince == null ? "  candidate" : "  leader") + " since " + TIME.format(since) + ", for " + span(since, now));
+        out.println("  next: " + queue.next().map(queue::labelOf).orElse("no other candidate"));
+        int width = line.stream().skip(1).mapToInt(waiting -> data(waiting).length()).max().orElse(0);
         for (int i = 1; i < line.size(); i++) {
-            Member waiting = line.get(i);
+            CandidateZnode waiting = line.get(i);
             out.println(String.format(
                     Locale.ROOT,
-                    "  %4d  %-" + DATA_WIDTH + "s  %s  %s",
+                    "  %4d  " + (width == 0 ? "%s" : "%-" + width + "s  ") + "%s  %s",
                     i + 1,
-                    CandidateDataText.text(waiting.content(), DATA_WIDTH),
-                    TIME.format(Instant.ofEpochMilli(waiting.createdMillis())),
-                    tail(name(waiting))));
+                    data(waiting),
+                    TIME.format(joined(waiting)),
+                    waiting.process().map(Object::toString).orElse(tail(waiting.name())) + priority(waiting)));
         }
+    }
+
+    /** Empty if the data only repeats the process, as that of a job's instance does. */
+    private static String data(CandidateZnode candidate) {
+        byte[] data = candidate.data().toByteArray();
+        return candidate.process().map(Object::toString).orElse("").equals(CandidateDataText.text(data))
+                ? ""
+                : CandidateDataText.text(data, DATA_WIDTH);
+    }
+
+    private static String priority(CandidateZnode candidate) {
+        return candidate.priority() == 0 ? "" : ", priority " + candidate.priority();
     }
 
     /** Truncates a long name at the start, because the sequence number at the end is the most useful part. */
@@ -89,8 +123,8 @@ final class CandidateQueueReport {
         return name.length() <= NAME_WIDTH ? name : "…" + name.substring(name.length() - NAME_WIDTH + 1);
     }
 
-    private static String name(Member member) {
-        return CandidateDataText.text(ZnodePath.nameOf(member.path()).getBytes(StandardCharsets.UTF_8));
+    private static Instant joined(CandidateZnode candidate) {
+        return Instant.ofEpochMilli(candidate.stat().getCtime());
     }
 
     private static String span(Instant from, Instant to) {
@@ -107,42 +141,51 @@ final class CandidateQueueReport {
     /**
      * Returns the znode that {@code member} watches, or null. This is its predecessor or, for a read lock, the last preceding write lock.
      */
-    private static @Nullable String awaited(List<Member> line, Member member) {
-        boolean isReader = Layout.READ.isNameOf(name(member));
+    private static @Nullable String awaited(List<CandidateZnode> line, CandidateZnode member) {
+        boolean isReader = Layout.READ.isNameOf(member.name());
         String last = null;
-        for (Member before : line.subList(0, line.indexOf(member))) {
-            if (!isReader || Layout.WRITE.isNameOf(name(before))) {
+        for (CandidateZnode before : line.subList(0, line.indexOf(member))) {
+            if (!isReader || Layout.WRITE.isNameOf(before.name())) {
                 last = before.path();
             }
         }
         return last;
     }
 
-    private void tellJson(List<Member> line, Instant now, @Nullable Instant leadsSince, @Nullable List<JobRun> runs) {
-        ObjectNode node = mapper.createObjectNode().put("at", now.toString()).put("path", path);
-        node.put("leadsSince", leadsSince == null ? null : leadsSince.toString());
-        var candidates = node.putArray("line");
-        for (Member member : line) {
-            String awaited = awaited(line, member);
-            candidates
-                    .addObject()
-                    .put("znode", member.path())
+    /** Adds the fields that an election also has in a listing. */
+    static void addState(ObjectNode node, ElectionState state, @Nullable Instant leadsSince) {
+        ElectionQueue queue = state.queue();
+        node.put("leadsSince", leadsSince == null ? null : leadsSince.toString())
+                .put("next", queue.next().map(name -> ZnodePath.childOf(queue.path(), name)).orElse(null));
+        JobState job = state.job();
+        if (job != null) {
+            Instant pausedSince = job.pausedSince();
+            node.put("pausedSince", pausedSince == null ? null : pausedSince.toString());
+        }
+    }
+
+    private ObjectNode json(LeaderView view, Instant now, @Nullable Instant leadsSince) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode().put("at", now.toString()).put("path", path);
+        addState(node, view.state(), leadsSince);
+        ArrayNode candidates = node.putArray("line");
+        List<CandidateZnode> line = view.state().queue().candidates();
+        for (CandidateZnode member : line) {
+            member.addIdentityTo(candidates.addObject().put("znode", member.path()))
                     .put("term", member.sequence())
-                    .put("fencingToken", Long.toString(member.czxid()))
-                    .put("sessionId", Hex.of(member.sessionId()))
-                    .put(
-                            "standsSince",
-                            Instant.ofEpochMilli(member.createdMillis()).toString())
-                    .put("waitsFor", awaited)
-                    .put("data", CandidateDataText.text(member.content()));
+                    .put("fencingToken", Long.toString(member.stat().getCzxid()))
+                    .put("sessionId", Hex.of(member.stat().getEphemeralOwner()))
+                    .put("standsSince", joined(member).toString())
+                    .put("waitsFor", awaited(line, member))
+                    .put("data", CandidateDataText.text(member.data().toByteArray()));
         }
-        if (runs != null) {
-            JobRunsReport.addTo(node.putArray("runs"), runs);
+        RunHistory history = view.history();
+        if (history != null) {
+            history.addTo(node.putArray("runs"));
         }
-        try {
-            out.println(mapper.writeValueAsString(node));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
+        ElectionListing below = view.below();
+        if (below != null) {
+            below.addTo(node);
         }
+        return node;
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.cli.elect;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.matriarch.admin.leader.RunHistory;
 import io.matriarch.candidate.JobRun;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -24,41 +24,14 @@ final class JobRunsReport {
         for (JobRun run : runs.subList(Math.max(0, runs.size() - SHOWN), runs.size())) {
             out.printf(
                     ROW,
-                    CandidateQueueReport.TIME.format(run.due()),
+                    run.isManual() ? "manual" : CandidateQueueReport.TIME.format(run.due()),
                     CandidateQueueReport.TIME.format(run.begun()),
-                    hasEnded(run)
+                    RunHistory.hasEnded(run)
                             ? String.format(Locale.ROOT, "%.1f s", run.took().toMillis() / 1e3)
                             : "",
-                    outcome(run),
+                    RunHistory.outcome(run),
                     run.exitCode().isPresent() ? Integer.toString(run.exitCode().getAsInt()) : "",
                     CandidateDataText.text(run.instanceName().getBytes(StandardCharsets.UTF_8)));
         }
-    }
-
-    /** Appends all runs, oldest first. */
-    static void addTo(ArrayNode array, List<JobRun> runs) {
-        for (JobRun run : runs) {
-            array.addObject()
-                    .put("scheduled", run.due().toString())
-                    .put("started", run.begun().toString())
-                    .put("tookMillis", hasEnded(run) ? Long.valueOf(run.took().toMillis()) : null)
-                    .put("outcome", outcome(run))
-                    .put(
-                            "exitCode",
-                            run.exitCode().isPresent()
-                                    ? Integer.valueOf(run.exitCode().getAsInt())
-                                    : null)
-                    .put("instance", run.instanceName());
-        }
-    }
-
-    private static boolean hasEnded(JobRun run) {
-        return run.outcome() == JobRun.Outcome.DONE || run.outcome() == JobRun.Outcome.FAILED;
-    }
-
-    private static String outcome(JobRun run) {
-        return run.outcome() == JobRun.Outcome.LEFT
-                ? "abandoned"
-                : run.outcome().name().toLowerCase(Locale.ROOT);
     }
 }

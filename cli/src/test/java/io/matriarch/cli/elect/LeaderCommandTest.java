@@ -1,14 +1,20 @@
 package io.matriarch.cli.elect;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.admin.leader.CandidateZnode;
+import io.matriarch.admin.leader.ElectionQueue;
+import io.matriarch.admin.leader.ElectionState;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
-import io.matriarch.candidate.Member;
+import io.matriarch.candidate.Schedule;
+import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
+import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +79,34 @@ class LeaderCommandTest {
             assertThat(out.toString()).contains("\"data\":\"a:1\"},{", "\"term\":1,", "\"data\":\"b:2\"}]}");
             second.close();
             first.close();
+        }
+    }
+
+    @Test
+    void watch_followsAJobThatStartsLater_andTheRootListsIt() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(1);
+                ElectionSession session = ElectionSession.builder(ensemble.connectString()).start()) {
+            String servers = "--servers=" + ensemble.connectString();
+            Thread watch = new Thread(() -> leader(servers, "--path=/jobs/report", "--watch"));
+            watch.start();
+            try {
+                await().until(() -> out.toString().contains("no candidates"));
+                session.job("/jobs/report", Schedule.every(Duration.ofDays(36_500)), due -> {});
+                await().until(() -> out.toString().contains("no runs yet"));
+                assertThat(leader("pause", servers, "--path=/jobs/report")).isZero();
+                assertThat(leader("run", servers, "--path=/jobs/report", "--json")).isZero();
+                await().untilAsserted(() -> assertThat(out.toString())
+                        .contains(ProcessIdentity.current() + " leads", "leader since", "paused since", "  manual  ", "\"outcome\":\"done\""));
+            } finally {
+                watch.interrupt();
+                watch.join();
+            }
+            assertThat(leader(servers, "--path=/")).isEqualTo(1);
+            assertThat(out.toString()).contains("/jobs/report  paused job  " + ProcessIdentity.current());
+            assertThat(leader("step-down", servers, "--path=/jobs/report")).isEqualTo(1);
+            assertThat(leader("step-down", servers, "--path=/jobs/report", "--for=8d")).isEqualTo(2);
+            assertThat(leader("--json", "resume", servers, "--path=/jobs/report")).isEqualTo(2);
+            assertThat(err.toString()).contains("only candidate", "at most 7d", "options after 'resume'");
         }
     }
 
@@ -127,16 +162,17 @@ class LeaderCommandTest {
     void whatIsPublished_reachesNoTerminalAsItIs() {
         CandidateQueueReport report = new CandidateQueueReport("/race", new PrintWriter(out), false);
         byte[] hostile = "\u001b[2Jx".getBytes(StandardCharsets.UTF_8);
-        report.tell(
-                List.of(
-                        new Member("/race/a-0000000001", 1, 7, 42, 0, hostile),
-                        new Member("/race/b-0000000002", 2, 8, 43, 0, new byte[] {(byte) 0xff})),
+        List<CandidateZnode> line = List.of(
+                new CandidateZnode("/race/a-0000000001", Bytes.wrap(hostile), new Stat()),
+                new CandidateZnode("/race/b-0000000002", Bytes.wrap(new byte[] {(byte) 0xff}), new Stat()));
+        ElectionQueue queue = new ElectionQueue("/race", line.stream().map(CandidateZnode::name).toList(), line);
+        report.print(
+                new LeaderView(new ElectionState(queue, null, null), null, null),
                 Instant.ofEpochSecond(3700),
-                Instant.ofEpochSecond(3600),
-                null);
+                Instant.ofEpochSecond(3600));
         assertThat(out.toString())
                 .contains("?[2Jx leads", "leader since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes of binary data)")
                 .doesNotContain("\u001b");
-        assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
+        assertThat(out.toString().lines()).allMatch(text -> text.length() <= 100);
     }
 }
