@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.journal.ElectionHistory;
+import io.matriarch.admin.leader.CandidateZnode;
+import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.admin.load.EnsembleLoad;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.access.VisiblePaths;
-import io.matriarch.console.candidates.CandidateQueue;
+import io.matriarch.console.candidates.CandidateJson;
 import io.matriarch.console.candidates.Candidates;
+import io.matriarch.console.candidates.LeaderRequests;
 import io.matriarch.console.ensemble.Clients;
 import io.matriarch.console.ensemble.EnsembleMonitor;
 import io.matriarch.console.playground.PlaygroundRunner;
@@ -65,6 +68,7 @@ final class Api {
     private final Znodes znodes = new Znodes();
     private final WriteLimit limit;
     private final Writes writes;
+    private final LeaderRequests leaderRequests;
     private final JsonMapper mapper = new JsonMapper();
 
     /**
@@ -93,6 +97,7 @@ final class Api {
         this.mayWrite = mayWrite;
         this.limit = limit;
         this.writes = new Writes(limit);
+        this.leaderRequests = new LeaderRequests(callers);
     }
 
     /** Reads the body of a write. Fails without reading it if the request cannot succeed. Does not block. */
@@ -123,6 +128,10 @@ final class Api {
     HttpAnswer answer(String what, HttpRequest request, Bytes body) throws InterruptedException {
         String path = RequestParameters.parameter(request, "path", "/");
         try {
+            if (LeaderRequests.ENDPOINTS.contains(what)) {
+                LeaderRequests.Response response = leaderRequests.answer(what, request, credentials(request));
+                return json(response.status(), response.body());
+            }
             return isRead(request) ? read(what, path, request) : json(200, write(what, path, request, body));
         } catch (ApiException e) {
             return refusal(e);
@@ -276,7 +285,7 @@ final class Api {
                 json(
                         request,
                         request.parameter("path") == null ? candidates.list(client) : candidates.at(client, path));
-            case "leader" -> leader(request, CandidateQueue.readLeader(client, path), isRaw);
+            case "leader" -> leader(request, ElectionQueue.readLeader(client, path), isRaw);
             default -> throw new ApiException(404, "NOTHING_HERE", "unknown endpoint " + PREFIX + what);
         };
     }
@@ -290,15 +299,15 @@ final class Api {
         return election;
     }
 
-    private HttpAnswer leader(HttpRequest request, CandidateQueue line, boolean isRaw) throws ApiException {
-        CandidateQueue.Candidate leader = line.leader();
+    private HttpAnswer leader(HttpRequest request, ElectionQueue line, boolean isRaw) throws ApiException {
+        CandidateZnode leader = line.leader();
         if (leader == null) {
             throw new ApiException(404, "NO_LEADER", "there are no candidates under " + line.path());
         } else if (isRaw) {
             return raw(leader.data().toByteArray());
         }
         ObjectNode node = mapper.createObjectNode();
-        line.into(node, leader);
+        CandidateJson.into(node, leader);
         return json(request, node);
     }
 

@@ -9,6 +9,7 @@ import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -32,6 +34,7 @@ public final class SessionPool implements AutoCloseable {
     private final Supplier<List<Address>> servers;
     private final ClientAccess access;
     private final Map<List<Credentials>, Session> sessions = new HashMap<>();
+    private final Set<Session> unshared = new HashSet<>();
     private volatile Runnable releaseIdle = () -> {};
 
     /** Creates the pool. {@code servers} returns the current client addresses and must not block. */
@@ -75,12 +78,15 @@ public final class SessionPool implements AutoCloseable {
             }
         }
 
-        /** Releases one reference. The pool closes the session later. */
+        /** Releases one reference. The pool closes a shared session later. */
         @Override
         public void close() {
             synchronized (sessions) {
                 users--;
                 usedNanos = System.nanoTime();
+                if (unshared.remove(this)) {
+                    end(this);
+                }
             }
         }
     }
@@ -120,9 +126,22 @@ public final class SessionPool implements AutoCloseable {
             session.users++;
             session.updateServers();
         }
+        return awaitConnected(session);
+    }
+
+    /** Returns a new session that ends when it is closed, and with it its ephemeral znodes. The caller must limit their number. */
+    public Session unshared(List<Credentials> caller) throws ApiException, InterruptedException {
+        Session session = open(caller);
+        synchronized (sessions) {
+            unshared.add(session);
+        }
+        return awaitConnected(session);
+    }
+
+    private static Session awaitConnected(Session session) throws ApiException, InterruptedException {
         if (!session.connected.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
-            session.close();
             boolean isRefused = !session.client.getState().isAlive();
+            session.close();
             throw isRefused
                     ? new ApiException(401, "AUTHFAILED", "the servers rejected the credentials")
                     : new ApiException(503, "NO_SERVER", "timed out connecting to the servers");
@@ -133,7 +152,7 @@ public final class SessionPool implements AutoCloseable {
     /** Returns the ids of the pool's sessions, formatted as in the output of {@code cons}. */
     public Set<String> sessionIds() {
         synchronized (sessions) {
-            return sessions.values().stream()
+            return Stream.concat(sessions.values().stream(), unshared.stream())
                     .map(session -> Hex.of(session.client.getSessionId()))
                     .collect(Collectors.toSet());
         }
@@ -217,6 +236,8 @@ public final class SessionPool implements AutoCloseable {
         synchronized (sessions) {
             sessions.values().forEach(SessionPool::end);
             sessions.clear();
+            unshared.forEach(SessionPool::end);
+            unshared.clear();
         }
     }
 }

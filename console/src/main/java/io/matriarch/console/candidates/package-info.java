@@ -1,4 +1,4 @@
-/** Finds the leader elections among clients in the tree. */
+/** Finds the leader elections among clients in the tree, and passes operators' requests to their leaders. */
 @NullMarked
 package io.matriarch.console.candidates;
 

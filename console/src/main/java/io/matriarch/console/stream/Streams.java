@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.leader.CandidateZnode;
+import io.matriarch.admin.leader.ElectionQueue;
 import io.matriarch.console.access.SessionPool;
-import io.matriarch.console.candidates.CandidateQueue;
+import io.matriarch.console.candidates.CandidateJson;
 import io.matriarch.console.ensemble.EnsembleMonitor;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.console.znode.ChangeLog;
@@ -185,10 +187,10 @@ public final class Streams {
             isDue.set(false);
             ObjectNode node = mapper.createObjectNode().put("path", path);
             try {
-                CandidateQueue line = CandidateQueue.readLeader(feed.client(), path);
-                CandidateQueue.Candidate leader = line.leader();
+                ElectionQueue line = ElectionQueue.readLeader(feed.client(), path);
+                CandidateZnode leader = line.leader();
                 if (leader != null) {
-                    line.into(node.putObject("leader"), leader);
+                    CandidateJson.into(node.putObject("leader"), leader);
                 }
             } catch (KeeperException.NoNodeException e) {
                 // The election has no candidates yet.

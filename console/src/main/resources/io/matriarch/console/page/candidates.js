@@ -1,13 +1,25 @@
 // The Candidates view: leader elections among client applications.
 import { ask } from './api.js';
 import { brief, h, item, link, path, picture, table } from './dom.js';
+import { notice } from './icons.js';
 import { leadLine } from './lead.js';
+import { requests } from './requests.js';
 import { shorten } from './text.js';
-import { answer, copyable, day, figure, moment, plural, since } from './words.js';
+import { answer, copyable, day, figure, millis, moment, plural, since } from './words.js';
 
-/** Labels a candidate with its data if that is short, printable text, and otherwise with the end of its znode name. */
-export const nameOf = ({ data, encoding, name }) =>
-  (data && encoding === 'utf-8' && data.length < 60 && !/[\0-\x1f]/.test(data) ? data : shorten(name, 28));
+/** Labels a candidate with its process, and its data if that is short, printable text. The last resort is the name of its znode. */
+function nameOf({ data, encoding, name, host, pid, label }) {
+  const text = data && encoding === 'utf-8' && data.length < 60 && !/[\0-\x1f]/.test(data) && data;
+  const process = host ? `process ${pid} on ${host}` : label !== name && label;
+  return text && process && text !== process ? `${text} (${process})` : text || process || shorten(name, 28);
+}
+
+const pathOf = (election) => election.job?.path ?? election.path;
+
+const jobRuns = ({ runs, problem }) => (problem ? notice('warn', problem) : runs.length === 0 ? h('p.job-runs', 'No runs yet.')
+  : table('job-runs', ['Run started', 'Scheduled for', 'Outcome', 'Instance', '#Took', '#Exit code'], runs.slice(-10).reverse().map((run) =>
+    [{}, moment(Date.parse(run.started)), run.manual ? 'manual' : moment(Date.parse(run.scheduled)), run.outcome, brief(run.instance),
+      millis(run.tookMillis), run.exitCode])));
 
 const strip = (reigns, from, now) => picture(9, null, (width) => reigns.map((one, i) => {
   const [start, stop] = [one.fromMillis, i === reigns.length - 1 ? now : one.toMillis].map((time) => ((time - from) / Math.max(1, now - from)) * width);
@@ -22,17 +34,18 @@ export default (parts) => {
     every: 3000,
     async load() {
       const all = await ask('candidates');
-      const path_ = wanted ?? all.elections[0]?.path;
+      const path_ = wanted ?? all.elections[0]?.path ?? all.jobsWithoutInstances[0];
       return { ...all, chosen: path_ ? await ask('candidates', { path: path_ }) : null };
     },
-    draw({ elections, chosen, complete }) {
+    draw({ elections, chosen, complete, unreadable, jobsWithoutInstances }, redraw, reload) {
+      const hidden = unreadable > 0 && notice('locked', `${plural(unreadable, 'path')} could not be read, and may hold more elections.`);
       if (!chosen) {
         return h('div.state', answer('No candidates found.', 'To run a service only on the elected leader:'),
-          copyable('matriarch elect --servers HOST:2181 --path /elections/billing -- ./billing'));
+          copyable('matriarch elect --servers HOST:2181 --path /elections/billing -- ./billing'), hidden);
       }
       const now = Date.now();
       const from = Math.min(began, ...elections.flatMap((one) => one.reigns.slice(0, 1).map((first) => first.fromMillis)));
-      const { line, leader, reigns } = chosen;
+      const { line, leader, reigns, job, next, obstacle, leaderSinceMillis } = chosen;
       const gone = [...new Map(reigns.map((one) => [one.name, one])).values()]
         .filter((one) => !line.some((other) => other.name === one.name)).slice(-5);
       const rows = [...line, ...gone];
@@ -43,20 +56,30 @@ export default (parts) => {
       return h('div.candidates',
         answer(elections.length === 1 ? 'One election has a leader.' : `${figure(elections.length)} elections have a leader.`,
           complete ? '' : 'The tree is large: only its top levels were searched.'),
-        table('picks', ['Election', 'Leader', 'Candidate for', `Since ${day(from)}`, '#Changes|Leader changes since the console started',
+        hidden,
+        table('picks', ['Election', 'Leader', 'Leader for|Unknown for other libraries', `Since ${day(from)}`, '#Changes|Leader changes since the console started',
           '#Waiting'], elections.map((one) => [{ 'aria-selected': String(one.path === chosen.path) },
-          item(`candidates${one.path}`, false, brief(one.path)), nameOf(one.leader), since(one.leader.sinceMillis),
+          [item(`candidates${one.path}`, false, brief(pathOf(one))), one.job && (one.job.pausedSinceMillis ? ' (paused job)' : ' (job)')],
+          nameOf(one.leader), one.leaderSinceMillis && since(one.leaderSinceMillis),
           strip(one.reigns, from, now), one.reigns.length - 1, one.candidates - 1])),
+        jobsWithoutInstances.map((one) => notice('info', ['The job ', link(`candidates${one}`, brief(one)), ' has no instances.'])),
         h('div.chosen',
-          h('div', h('h2', leader ? [brief(nameOf(leader)), ' is the leader of ', brief(chosen.path), '.']
-            : [brief(chosen.path), ' has no leader.']),
+          h('div', h('h2', leader ? ['The leader of ', brief(pathOf(chosen)), ' is ', brief(nameOf(leader)), '.']
+            : [brief(pathOf(chosen)), ' has no leader.']),
+            leaderSinceMillis && h('p', `Since ${moment(leaderSinceMillis)} UTC.`),
             leader && h('p', 'Fencing token ', h('b', leader.token), '. Reject requests that carry a lower token.')),
-          h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} waiting. `, link(`tree${chosen.path}`, 'Show znodes'))),
+          h('div', h('p', `${plural(Math.max(0, chosen.candidates - 1), 'candidate')} waiting. `,
+            next && ['Next: ', brief(nameOf(rows[row(next)] ?? { name: next })), '. '], link(`tree${pathOf(chosen)}`, 'Show znodes')),
+          obstacle && h('p', obstacle), h('div.tools', requests(chosen, nameOf, reload)))),
+        job?.pausedSinceMillis && notice('warn', `Paused since ${moment(job.pausedSinceMillis)} UTC. ${
+          obstacle ? 'The leader ignores the pause.' : 'Scheduled times are skipped.'}`),
         table('servers', ['Candidate', 'State', `Leader history since ${day(from)}`, '#Token', 'Joined', 'Session'],
           rows.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '', title: nameOf(one) }, nameOf(one),
-            !one.sinceMillis ? 'left' : i === 0 ? 'leader' : `waiting for ${nameOf(line[i - 1])}`,
-            i === 0 ? leadLine(runs, lead, from, now, line[1] ? 1 : null) : '', one.token, moment(one.sinceMillis),
-            one.sinceMillis && link(`sessions/${one.session}`, h('code', one.session))])));
+            [!one.sinceMillis ? 'left' : i === 0 ? 'leader' : one.name === next ? 'next' : 'waiting',
+              one.priority > 0 && `, priority ${one.priority}`],
+            i === 0 ? leadLine(runs, lead, from, now, row(next)) : '', one.token, moment(one.sinceMillis),
+            one.sinceMillis && link(`sessions/${one.session}`, h('code', one.session))])),
+        job && jobRuns(job));
     },
   };
 };

@@ -1,6 +1,6 @@
 // Dialogs that modify a znode. Each write passes the expected version, so it cannot overwrite a concurrent change.
 import { ask } from './api.js';
-import { change, question } from './dialog.js';
+import { change, inform, question } from './dialog.js';
 import { textDifferences } from './differences.js';
 import { address, h } from './dom.js';
 import { notice } from './icons.js';
@@ -13,7 +13,7 @@ const field = (label, text = '') => {
   return area;
 };
 const named = (path) => shorten(path, 120);
-const tell = ({ message }) => question('Nothing was changed.', h('p', `${capital(message)}.`), 'Close', () => {});
+const tell = ({ message }) => inform('Nothing was changed.', h('p', `${capital(message)}.`));
 
 /** Writes the data. On a version conflict, shows both versions. */
 async function write(path, text, version, done) {

@@ -13,6 +13,13 @@ export function question(title, body, yes, run) {
   if (!dialog.open) dialog.showModal();
 }
 
+/** Shows a message that needs no decision. */
+export function inform(title, body) {
+  const dialog = $('#ask');
+  dialog.replaceChildren(h('form', { method: 'dialog' }, h('h2', title), h('div', body), h('p', h('button.do', 'Close'))));
+  if (!dialog.open) dialog.showModal();
+}
+
 export function lock(isLocked) {
   clearTimeout(timer);
   document.body.toggleAttribute('data-allowed', !isLocked);
