@@ -106,7 +106,7 @@ final class JobRequests {
     /** Works with any leader, so that a pause can always be lifted. */
     ControlResult resume() throws RequestRefusedException, KeeperException, InterruptedException {
         if (job.pausedSince() != null && before.queue().leader() == null) {
-            session.warn("The job has no instances. The scheduled times since the last instance stopped count as missed, and may still run.");
+            session.warn("The job has no instances. The times since the last one stopped count as missed, and may still run.");
         }
         return write(List.of(Op.delete(pausedPath(), -1)), false,
                 job.pausedSince() == null ? " was not paused." : " continues at its next scheduled time.");
