@@ -58,7 +58,10 @@ class ServerLossTest {
     }
 
     private Leadership lead(ElectionSession session) throws Exception {
-        return session.candidacy("/race").listener(events::add).start().nextLeadership().get();
+        Leadership leadership = session.candidacy("/race").listener(events::add).start().nextLeadership().get();
+        // Only after the first renewal is the next one a full interval away, which leaves the least time.
+        assertRenewed(leadership);
+        return leadership;
     }
 
     /** Waits for a confirmation that is sent from now on, or for the end of the lease. */
@@ -106,11 +109,42 @@ class ServerLossTest {
         }
     }
 
+    /** The fourth proxy stands for the first server after the election. */
+    @Test
+    void slowElection_duringWhichNoServerResponds_leavesTimeForOneMoreAttempt() throws Exception {
+        try (ElectionSession session = through(4).hosts(() -> new InOrder(3)).start()) {
+            Leadership leadership = lead(session);
+
+            proxies.subList(0, 3).forEach(TcpProxy::dropTraffic);
+
+            assertRenewed(leadership);
+        }
+    }
+
+    @Test
+    void secondServer_thatAcceptsTheSessionButCommitsNothing_isLeftInTime() throws Exception {
+        CompletableFuture<ClientProxy.Cut> healed = new CompletableFuture<>();
+        try (ClientProxy proxy = new ClientProxy(server.port());
+                ElectionSession session = ElectionSession.builder(proxy.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+            Leadership leadership = lead(session);
+            AtomicInteger writes = new AtomicInteger();
+
+            // A request that is held also holds the rest of its connection.
+            proxy.intercept(request ->
+                    request.operation() == OpCode.multi && writes.incrementAndGet() <= 2 ? healed.join() : ClientProxy.Cut.NONE);
+
+            assertRenewed(leadership);
+        } finally {
+            healed.complete(ClientProxy.Cut.REQUEST);
+        }
+    }
+
     @Test
     void ensembleThatIsSlowEverywhere_costsOneMoveAndNoLease() throws Exception {
         try (ClientProxy slow = new ClientProxy(server.port());
                 ElectionSession session = ElectionSession.builder(slow.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
             Leadership leadership = lead(session);
+            await().until(() -> server.watchedPaths("/race").contains("/race")); // the leader's record has been sent
             AtomicInteger connects = new AtomicInteger();
             slow.intercept(new ClientProxy.Interceptor() {
                 @Override

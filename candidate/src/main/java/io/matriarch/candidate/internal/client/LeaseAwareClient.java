@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.HostProvider;
@@ -39,15 +40,13 @@ public final class LeaseAwareClient extends ZooKeeper {
 
     private record Leases(ZooKeeper client, long endNanos) {}
 
-    private record Reconnect(ReconnectPlan plan, int failures) {}
-
     /** The client asks its provider before each attempt, on the thread that makes the attempt. */
     private static final class PlannedAttempts implements HostProvider {
         private final HostProvider hosts;
         private volatile @Nullable Leases leases;
 
-        /** Null unless the last attempt was planned and has not succeeded. */
-        private volatile @Nullable Reconnect reconnect;
+        /** The planned attempts since the last connection. */
+        private final AtomicInteger failures = new AtomicInteger();
 
         PlannedAttempts(HostProvider hosts) {
             this.hosts = hosts;
@@ -76,20 +75,16 @@ public final class LeaseAwareClient extends ZooKeeper {
                 ClientInternals.configureAttempt(current.client, timeoutMillis / size(), false);
                 return false;
             }
-            Reconnect last = reconnect;
-            Reconnect next = last == null
-                    ? new Reconnect(new ReconnectPlan(timeoutMillis, leftMillis, size()), 0)
-                    : new Reconnect(last.plan, last.failures + 1);
-            reconnect = next;
-            ClientInternals.configureAttempt(current.client, next.plan.attemptMillis(), true);
-            long pauseMillis = next.plan.pauseMillis(next.failures);
+            ReconnectPlan plan = new ReconnectPlan(timeoutMillis, leftMillis, size());
+            ClientInternals.configureAttempt(current.client, plan.attemptMillis(), true);
+            long pauseMillis = plan.pauseMillis(failures.getAndIncrement());
             ServerRotation.pause(pauseMillis + ThreadLocalRandom.current().nextLong(pauseMillis + 1));
             return true;
         }
 
         @Override
         public void onConnected() {
-            reconnect = null;
+            failures.set(0);
             hosts.onConnected();
         }
 

@@ -3,7 +3,7 @@ package io.matriarch.candidate.internal.client;
 /**
  * Divides the rest of a lease among connection attempts, so that a client gets past any minority of silent servers in time.
  *
- * @param leftMillis the rest of the lease when the connection was lost
+ * @param leftMillis the rest of the lease before the next attempt
  * @param servers the number of known addresses
  */
 record ReconnectPlan(int sessionTimeoutMillis, long leftMillis, int servers) {
@@ -13,7 +13,7 @@ record ReconnectPlan(int sessionTimeoutMillis, long leftMillis, int servers) {
     /** Lets the client's Netty socket finish closing, which would otherwise abort the next attempt. */
     private static final long FIRST_PAUSE_MILLIS = 25;
 
-    /** The timeout of each attempt. */
+    /** The timeout of the next attempt. It leaves time for another, because a healthy server is silent too until it has a leader. */
     int attemptMillis() {
         return (int) Math.max(sessionTimeoutMillis / 16, leftMillis / neededAttempts());
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Moves the session to another server if its server has not committed a confirmation by the time the next one is due (ADR 8). ZooKeeper's
  * client would leave a silent server only after the leases have ended, and stays even longer with one that has lost the quorum.
  *
- * <p>A move does not help if the whole ensemble is slow. The timeout is therefore at least twice as long as the previous wait. Used on the
- * session's thread.
+ * <p>A move does not help if the whole ensemble is slow. The timeout therefore grows to twice the previous wait, as far as that leaves
+ * time for one more move. Used on the session's thread.
  */
 final class ConfirmationTimeout implements SessionListener {
     private final Session session;
@@ -31,14 +31,16 @@ final class ConfirmationTimeout implements SessionListener {
 
     private long previousWaitNanos;
 
+    /** When the leases end without another confirmation. Written on the client's event thread. */
+    private volatile long leasesEndNanos = System.nanoTime();
+
     ConfirmationTimeout(Session session) {
         this.session = session;
     }
 
     /** Starts the timer of a confirmation that is about to be sent. */
     Confirmation start(ZooKeeper client) {
-        Confirmation confirmation =
-                new Confirmation(client, Math.max(Lease.renewalNanos(grantedMillis), 2 * previousWaitNanos));
+        Confirmation confirmation = new Confirmation(client, nextTimeoutNanos());
         if (grantedMillis > 0) {
             timed.add(confirmation);
             // Two timers in a row: after a pause of this process, the client gets time to read a reply that has
@@ -46,6 +48,13 @@ final class ConfirmationTimeout implements SessionListener {
             confirmation.afterHalf(() -> confirmation.afterHalf(confirmation::timedOut));
         }
         return confirmation;
+    }
+
+    private long nextTimeoutNanos() {
+        long intervalNanos = Lease.renewalNanos(grantedMillis);
+        long leftNanos = leasesEndNanos - System.nanoTime();
+        long latestNanos = leftNanos > 0 ? leftNanos - intervalNanos / 2 : Long.MAX_VALUE;
+        return Math.max(intervalNanos, Math.min(2 * previousWaitNanos, latestNanos));
     }
 
     @Override
@@ -89,8 +98,11 @@ final class ConfirmationTimeout implements SessionListener {
 
         /** Call on the client's event thread. */
         void answered(Code code) {
-            if (code == Code.OK && client instanceof LeaseAwareClient aware) {
-                aware.leasesEndAt(Lease.endNanos(sentNanos, client.getSessionTimeout()));
+            if (code == Code.OK) {
+                leasesEndNanos = Lease.endNanos(sentNanos, client.getSessionTimeout());
+                if (client instanceof LeaseAwareClient aware) {
+                    aware.leasesEndAt(leasesEndNanos);
+                }
             }
             session.execute(() -> {
                 cancel();

@@ -72,8 +72,9 @@ final class LeaseRenewals {
         client.multi(
                 checks,
                 (code, path, context, results) -> {
-                    answered(batch, ResultCodes.codeOf(code));
+                    // First, because the reply can cause the next confirmation, whose timeout depends on this one.
                     timed.answered(ResultCodes.codeOf(code));
+                    answered(batch, ResultCodes.codeOf(code));
                 },
                 null);
     }
