@@ -30,6 +30,14 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version>
+      <!-- Only percentiles and pause detection need these. -->
+      <exclusions>
+        <exclusion><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></exclusion>
+        <exclusion><groupId>org.latencyutils</groupId><artifactId>LatencyUtils</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>

@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# The JVM's environment, for both launchers. Sourcing this file selects the locale and defines exec_jvm.
+# The JVM's environment, for both launchers. Sourcing this file selects the locale, adds to the JVM options of elect, and defines
+# exec_jvm.
 #
 # For commands that start the user's programs, the launcher first saves the output of "export -p" in matriarch_exports.
 
@@ -13,6 +14,26 @@ if [ -n "$matriarch_exports" ] && [ -r /proc/self/environ ]; then
     fi
 fi
 matriarch_command=$command
+
+# Prints the caller's file descriptors above 2. The listing also has the descriptor of ls itself, and run_as_init needs number 9.
+list_descriptors() {
+    # shellcheck disable=SC2045,SC3013
+    for number in $(QUOTING_STYLE=literal ls /proc/self/fd); do
+        case $$:$number in *:[012] | 1:9) continue ;; esac
+        [ ! -e "/proc/self/fd/$number" ] || [ "/proc/self/fd/$number" -ef "$0" ] || printf '%s,' "$number"
+    done
+}
+
+# The command of elect inherits from the JVM, which therefore must keep the limit for open files and the core dump filter. The classes
+# CallerSignals and CallerDescriptors restore the rest. Unlike fork, glibc's posix_spawn leaves two signals ignored.
+if [ "$command" = elect ]; then
+    options="$options -XX:-MaxFDLimit"
+    if [ -n "$matriarch_blocked" ]; then # Linux
+        options="$options -XX:+UnlockDiagnosticVMOptions -XX:-DumpPrivateMappingsInCore -XX:-DumpSharedMappingsInCore"
+        options="$options -Djdk.lang.Process.launchMechanism=FORK -Dmatriarch.caller.descriptors=$(list_descriptors)"
+        options="$options -Dmatriarch.caller.blockedSignals=$matriarch_blocked -Dmatriarch.caller.ignoredSignals=$matriarch_ignored"
+    fi
+fi
 
 # The JVM decodes arguments and file names with the locale's character set, and no option overrides that. It falls back to ASCII if
 # the locale of any category is not installed. In that case "locale" prints a warning.
@@ -51,6 +72,7 @@ fi
 exec_jvm() {
     if [ -n "$matriarch_exports" ] && (eval "$matriarch_exports") 2> /dev/null; then
         eval "$matriarch_exports" 2> /dev/null
+        [ "$matriarch_command" != elect ] || leave_options_to_command
     fi
     if [ $$ = 1 ] && [ "$matriarch_command" = elect ]; then
         run_as_init "$@"

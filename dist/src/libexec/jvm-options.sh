@@ -32,6 +32,23 @@ for word in ${JVMFLAGS:-}; do
     previous=$word
 done
 
+# For elect, the JVM's standard variables belong to the command: an agent, a port or a heap size must not apply twice. This JVM keeps
+# only the properties that decide how it connects and when a job is due. The class CallerEnvironment restores the variables.
+keep_shared_properties() {
+    [ -n "$2" ] || return 0
+    matriarch_shared='matriarch\.|zookeeper\.|jute\.|javax?\.net\.|sun\.net\.|networkaddress\.|jdk\.(tls|net)\.|user\.timezone'
+    matriarch_shared=$matriarch_shared'|(javax?|sun)\.security\.(auth|krb5|jgss|properties)'
+    matriarch_kept=$(printf '%s\n' "$2" | grep -oE "([^[:space:]\"']|\"[^\"]*\"|'[^']*')+" | grep -E "^[\"']?-D($matriarch_shared)")
+    export "MATRIARCH_CALLER_$1==$2" "$1=$matriarch_kept"
+    [ -n "$matriarch_kept" ] || unset "$1"
+}
+leave_options_to_command() {
+    keep_shared_properties JAVA_TOOL_OPTIONS "${JAVA_TOOL_OPTIONS:-}"
+    keep_shared_properties JDK_JAVA_OPTIONS "${JDK_JAVA_OPTIONS:-}"
+    keep_shared_properties _JAVA_OPTIONS "${_JAVA_OPTIONS:-}"
+}
+[ "$command" != elect ] || leave_options_to_command
+
 # Collect the options from every source that the JVM reads, in ascending order of precedence.
 user_options=
 for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}; do

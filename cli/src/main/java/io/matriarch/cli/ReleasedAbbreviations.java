@@ -12,6 +12,7 @@ final class ReleasedAbbreviations {
         keep(root, "adopt", "--help", "--h", "--he");
         keep(root, "elect", "--client-configuration", "--c");
         keep(root, "elect", "--layout", "--l");
+        keep(root, "elect", "--missed-runs", "--m");
         keep(root, "elect", "--rest", "--r", "--re");
         keep(root, "history", "--clients-from", "--c", "--cl", "--cli", "--clie", "--clien", "--client");
         keep(root, "history", "--auth", "--a");
@@ -20,6 +21,7 @@ final class ReleasedAbbreviations {
         keep(root, "restore", "--epoch", "--e");
         keep(root, "server", "--check", "--c");
         keep(root, "server", "--help", "--h", "--he");
+        keep(root, "sidecar", "--max-connections", "--m");
         keep(root, "witness", "--socket", "--s");
     }
 

@@ -7,16 +7,10 @@ import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -34,32 +28,10 @@ class LauncherLocaleTest {
     @TempDir
     Path directory;
 
-    /** Creates a directory that is both a built checkout and an installation. */
     @BeforeEach
     void install() throws IOException {
         assumeTrue(OS.LINUX.isCurrentOs(), "needs the locales and /proc of Linux");
-        Files.copy(Path.of("../bin/matriarch"), place("bin/checkout"));
-        Files.copy(Path.of("../dist/src/bin/matriarch"), place("bin/installation"));
-        for (String link : List.of("libexec", "dist/src/libexec")) {
-            Files.createSymbolicLink(place(link), Path.of("../dist/src/libexec").toAbsolutePath());
-        }
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes()
-                .put(
-                        Attributes.Name.CLASS_PATH,
-                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                                .map(entry -> Path.of(entry).toUri().toString())
-                                .collect(Collectors.joining(" ")));
-        for (String jar : List.of("lib/matriarch.jar", "cli/target/launcher/matriarch.jar")) {
-            new JarOutputStream(Files.newOutputStream(place(jar)), manifest).close();
-        }
-        Files.createFile(place("cli/target/launcher/stamp"));
-    }
-
-    private Path place(String name) throws IOException {
-        Files.createDirectories(directory.resolve(name).getParent());
-        return directory.resolve(name);
+        Launchers.install(directory);
     }
 
     @ParameterizedTest

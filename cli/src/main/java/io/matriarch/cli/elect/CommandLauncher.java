@@ -10,11 +10,14 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Builds the process of {@code elect}'s command, with the exact bytes of its arguments and a mark that its descendants inherit.
+ * Builds the process of {@code elect}'s command, with the exact bytes of its arguments and a mark that its descendants inherit. The JVM
+ * cannot set all that a process inherits, so small system programs do that. Each one replaces itself with the next.
  *
  * <p>The mark is a random number. It is in the environment and, on Linux, in the soft limit for file locks, which the kernel has ignored
  * since version 2.4.25. Unlike the environment, a limit survives a new process title, and other users can read it.
@@ -31,15 +34,24 @@ final class CommandLauncher {
             "for matriarch_word; do shift; matriarch_word=$(printf %bx \"$matriarch_word\");"
                     + " set -- \"$@\" \"${matriarch_word%x}\"; done; exec \"$@\"";
 
+    /** The variables that a shell sets or removes by itself. */
+    private static final List<String> SHELL_VARIABLES = List.of("PWD", "OLDPWD", "SHLVL", "PS1", "PS2", "_");
+
     private final List<String> command;
     private final List<String> exactCommand;
     private final SecureRandom random = new SecureRandom();
     private final boolean canSetLimit = canSetLimit();
+    private final Optional<String> env = systemProgram("env");
+    private final List<String> signalOptions;
+    private final List<String> descriptorOpener;
 
     /** {@code command} must be the last arguments of this process. */
-    CommandLauncher(List<String> command) {
+    CommandLauncher(List<String> command, String stopSignal, Consumer<String> infoOutput) {
         this.command = command;
         this.exactCommand = withExactBytes(command);
+        this.signalOptions = env.map(program -> CallerSignals.options(program, stopSignal)).orElse(List.of());
+        String opening = CallerDescriptors.script(systemProgram("bash").isPresent() ? Integer.MAX_VALUE : 9, infoOutput);
+        this.descriptorOpener = opening.isEmpty() ? List.of() : inShell(opening);
     }
 
     String newMark() {
@@ -47,27 +59,50 @@ final class CommandLauncher {
     }
 
     ProcessBuilder builder(String mark) {
-        List<String> line = new ArrayList<>();
-        // A missing program is started directly, so that the JVM reports the failure.
-        if (canSetLimit && (!exactCommand.equals(command) || isExecutable(command.get(0)))) {
-            line.addAll(limitSetter(mark));
-        }
-        line.addAll(exactCommand);
-        ProcessBuilder builder =
-                CallerEnvironment.restore(new ProcessBuilder(line)).inheritIO();
+        ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
         builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
-        return builder;
+        if (exactCommand.equals(command) && !isExecutable(command.get(0))) {
+            return builder; // so that the JVM reports the missing program
+        }
+        List<String> line = new ArrayList<>(canSetLimit ? limitSetter(mark) : List.of());
+        line.addAll(exactCommand);
+        // env would treat a program with such a name as a variable.
+        if (env.isPresent() && !line.get(0).contains("=")) {
+            line.addAll(0, restorer(env.get(), builder.environment()));
+        }
+        line.addAll(0, descriptorOpener);
+        return builder.command(line);
+    }
+
+    /** Returns a program that restores the caller's signals, and the variables that {@link #descriptorOpener} has changed. */
+    private List<String> restorer(String program, Map<String, String> environment) {
+        List<String> changed = descriptorOpener.isEmpty() ? List.of() : SHELL_VARIABLES;
+        if (changed.isEmpty() && signalOptions.isEmpty()) {
+            return List.of();
+        }
+        List<String> line = new ArrayList<>(List.of(program));
+        line.addAll(signalOptions);
+        changed.forEach(name -> line.addAll(List.of("-u", name)));
+        line.add("--");
+        changed.stream().filter(environment::containsKey).forEach(name -> line.add(name + "=" + environment.get(name)));
+        return line;
     }
 
     /** Returns a program that sets the limit and executes its arguments. prlimit is preferred, because a shell edits the environment. */
     private static List<String> limitSetter(String mark) {
-        String script = "{ ulimit -S -x " + mark + " || ulimit -S -w " + mark + "; } 2> /dev/null; exec \"$@\"";
+        String script = "{ ulimit -S -x " + mark + " || ulimit -S -w " + mark + "; } 2> /dev/null; ";
         return systemProgram("prlimit")
                 .map(prlimit -> List.of(prlimit, "--locks=" + mark + ":", "--"))
-                .orElseGet(() -> shell().isEmpty()
-                        ? List.of()
-                        : Stream.concat(shell().stream(), Stream.of("-c", script, "matriarch"))
-                                .toList());
+                .orElseGet(() -> inShell(script));
+    }
+
+    /** Returns a program that runs {@code script} and executes its arguments, or nothing if there is no shell. */
+    private static List<String> inShell(String script) {
+        List<String> line = new ArrayList<>(shell());
+        if (!line.isEmpty()) {
+            line.addAll(List.of("-c", script + "exec \"$@\"", "matriarch"));
+        }
+        return line;
     }
 
     private static boolean canSetLimit() {

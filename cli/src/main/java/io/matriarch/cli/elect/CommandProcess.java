@@ -104,13 +104,16 @@ final class CommandProcess {
 
     /** Sends a signal to the main process, if that is still running. {@code name} has no SIG prefix. */
     void signal(String name) {
-        if (main == null || ended.isDone()) {
-            return;
+        if (main != null && !ended.isDone()) {
+            send(name, main);
         }
-        if (name.equals("TERM")) {
-            main.destroy();
+    }
+
+    private void send(String signal, ProcessHandle process) {
+        if (signal.equals("TERM")) {
+            process.destroy();
         } else {
-            guard.signal(name, main.pid());
+            guard.signal(signal, process.pid());
         }
     }
 
@@ -118,31 +121,34 @@ final class CommandProcess {
      * Stops the command and its descendants, even if the command itself has already exited. Call it once. Blocks until all processes have
      * exited, and returns whether that took no SIGKILL.
      *
-     * <p>The main process gets {@code signal}. The others get SIGTERM when it has exited, or shortly before the SIGKILL. That comes after
+     * <p>{@link StopSignals} chooses the processes to signal. All others get SIGTERM shortly before the SIGKILL. That comes after
      * {@code grace}, or earlier if the lease ends. Processes that a command has left behind get no longer than after a lost lease.
      */
-    boolean stop(String signal, Duration grace) throws InterruptedException {
-        if (family == null) {
+    boolean stop(StopSignals.Policy policy, Duration grace) throws InterruptedException {
+        if (main == null || family == null) {
             return true;
         }
         isStopping = isStopping || !ended.isDone();
         long shortNanos = (grace.compareTo(timeAfterLoss) < 0 ? grace : timeAfterLoss).toNanos();
         long allowedNanos = isStopping ? TimeUnit.NANOSECONDS.convert(grace) : shortNanos;
         long startNanos = System.nanoTime();
-        signal(signal);
-        boolean areAllSignaled = false;
+        StopSignals signals = new StopSignals(main, family, policy, this::send);
+        signals.start();
         boolean isGone = false;
         for (long leftNanos = 1; !isGone && leftNanos > 0; ) {
+            boolean hasExited = ended.isDone();
             long elapsedNanos = System.nanoTime() - startNanos;
             allowedNanos = leadership.isCurrent() ? allowedNanos : Math.min(allowedNanos, elapsedNanos + shortNanos);
             leftNanos = Math.min(
                     allowedNanos - elapsedNanos,
                     leadership.timeToStop().minus(MARGIN).toNanos());
-            if (!areAllSignaled && (ended.isDone() || leftNanos <= shortNanos / 2)) {
-                areAllSignaled = true;
-                family.living().stream().filter(one -> !one.equals(main)).forEach(ProcessHandle::destroy);
+            boolean isKillNear = leftNanos <= shortNanos / 2;
+            if (isKillNear) {
+                signals.signalAll();
+            } else {
+                signals.advance();
             }
-            if (areAllSignaled) {
+            if (hasExited || isKillNear) {
                 isGone = family.isGoneWithin(Duration.ofNanos(Math.min(leftNanos, STEP_NANOS)));
             } else {
                 awaitExit(Math.min(leftNanos - shortNanos / 2, STEP_NANOS));

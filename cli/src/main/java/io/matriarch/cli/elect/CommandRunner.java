@@ -15,7 +15,7 @@ final class CommandRunner {
 
     private final CommandLauncher launcher;
     private final CommandGuard guard;
-    private final String stopSignal;
+    private final StopSignals.Policy policy;
     private final @Nullable Duration grace;
     private final Consumer<String> errorOutput;
 
@@ -28,19 +28,22 @@ final class CommandRunner {
     private volatile boolean isScheduled;
     private boolean hasStarted;
 
+    /** The last leadership that an operator has asked to end. */
+    private volatile @Nullable Leadership drained;
+
     /**
-     * @param grace the time from {@code stopSignal} to SIGKILL, or null for the default
+     * @param grace the time from the stop signal to SIGKILL, or null for the default
      * @param errorOutput receives error messages, one line each
      */
     CommandRunner(
             CommandLauncher launcher,
             CommandGuard guard,
-            String stopSignal,
+            StopSignals.Policy policy,
             @Nullable Duration grace,
             Consumer<String> errorOutput) {
         this.launcher = launcher;
         this.guard = guard;
-        this.stopSignal = stopSignal;
+        this.policy = policy;
         this.grace = grace;
         this.errorOutput = errorOutput;
     }
@@ -51,9 +54,9 @@ final class CommandRunner {
         lastStatus = 0;
     }
 
-    /** Starts a run with additional variables. Returns null if the runner is closed or the leadership has ended. */
+    /** Starts a run with additional variables. Returns null if the runner is closed or the leadership is drained or over. */
     synchronized @Nullable CommandProcess start(Leadership leadership, Map<String, String> variables) {
-        if (isClosed || !leadership.isCurrent()) {
+        if (isClosed || isDrained(leadership) || !leadership.isCurrent()) {
             return null;
         }
         Duration afterLoss = CommandProcess.timeAfterLoss(leadership);
@@ -91,8 +94,8 @@ final class CommandRunner {
         boolean isInterrupted = Thread.interrupted();
         while (ending != null) {
             try {
-                if (!ending.stop(stopSignal, grace == null ? DEFAULT_GRACE : grace)) {
-                    errorOutput.accept("the command did not exit after SIG" + stopSignal + " and was killed");
+                if (!ending.stop(policy, grace == null ? DEFAULT_GRACE : grace)) {
+                    errorOutput.accept("the command did not exit after SIG" + policy.signal() + " and was killed");
                 }
                 int status = ending.ended().join();
                 lastStatus = isScheduled && !ending.isStopping() ? 0 : status;
@@ -105,6 +108,18 @@ final class CommandRunner {
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Stops the run of {@code leadership} while its lease is still renewed, or prevents that run if it has not started. */
+    synchronized void drain(Leadership leadership) {
+        if (leadership.isCurrent()) {
+            drained = leadership;
+            stop();
+        }
+    }
+
+    boolean isDrained(Leadership leadership) {
+        return leadership.equals(drained);
     }
 
     /** Starts no further run, and stops the current one while its lease is still renewed. */

@@ -96,6 +96,19 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
         return status;
     }
 
+    /** Stops the command at an operator's request. Blocks. The leadership ends afterward. */
+    void drain(Leadership leadership) {
+        if (runner != null) {
+            infoOutput.accept("an operator asked this instance to step down; stopping COMMAND");
+            runner.drain(leadership);
+        }
+    }
+
+    /** Returns whether load balancers should send requests to this instance during {@code leadership}. */
+    boolean isServing(Leadership leadership) {
+        return runner == null || !runner.isDrained(leadership);
+    }
+
     /** Gives up unless this instance has led or skipped by now. */
     void joinTimedOut(Duration timeout) {
         if (!hasLed && !status.isDone()) {

@@ -9,11 +9,13 @@ import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.metrics.MetricsEndpoint;
+import io.matriarch.cli.metrics.MetricsOption;
+import io.matriarch.cli.option.ListenAddress;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.sidecar.LeasePromise;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -121,6 +123,9 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private CronOptions cron = new CronOptions();
+
+    @Mixin
+    private MetricsOption metrics = new MetricsOption();
 
     @Option(
             names = "--priority",
@@ -283,7 +288,7 @@ public final class ElectCommand implements Callable<Integer> {
 
     /** Prepares the command, if there is one, and returns the builder of the session that guards it. */
     private ElectionSession.Builder prepare() {
-        String stopSignal = stop.signal();
+        StopSignals.Policy policy = stop.policy();
         ClientAccess access = connection.client().access();
         ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
@@ -294,8 +299,8 @@ public final class ElectCommand implements Callable<Integer> {
         }
         CommandGuard guard = new CommandGuard(this::complain);
         opened.push(guard::stop);
-        CommandRunner prepared =
-                new CommandRunner(new CommandLauncher(command), guard, stopSignal, stop.grace(), this::complain);
+        CommandLauncher launcher = new CommandLauncher(command, policy.signal(), this::say);
+        CommandRunner prepared = new CommandRunner(launcher, guard, policy, stop.grace(), this::complain);
         runner = prepared;
         SignalForwarding.start(prepared::signal, this::complain);
         return session.witness(() -> guard);
@@ -317,7 +322,9 @@ public final class ElectCommand implements Callable<Integer> {
                 .start();
         opened.push(session::close);
         CommandRunner prepared = Objects.requireNonNull(runner);
-        ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, this::say));
+        CronMetrics runs = new CronMetrics(path);
+        serveMetrics(session).ifPresent(endpoint -> endpoint.add(runs));
+        ScheduledJob job = cron.job(session, path).startWithExitCode(new CronWork(prepared, runs, this::say));
         // The command is stopped by then, so an unreachable server need not delay the exit.
         opened.push(() -> {
             boolean isClosed = CompletableFuture.runAsync(() -> job.close(RECORDING_TIME), task -> {
@@ -336,6 +343,13 @@ public final class ElectCommand implements Callable<Integer> {
         opened.push(prepared::close);
         say("the next scheduled time is " + schedule.next(Instant.now()));
         return status;
+    }
+
+    /** Call it before joining, so that a port conflict cannot cause an unnecessary leader change. */
+    private Optional<MetricsEndpoint> serveMetrics(ElectionSession session) {
+        Optional<MetricsEndpoint> served = metrics.serve(session, this::say);
+        served.ifPresent(endpoint -> opened.push(endpoint::close));
+        return served;
     }
 
     /** The guard reports a missing last will itself. */
@@ -367,15 +381,17 @@ public final class ElectCommand implements Callable<Integer> {
         if (http != null) {
             // Bind before joining, so that a port conflict cannot cause an unnecessary leader change.
             LeaderEndpoint endpoint = new LeaderEndpoint(
-                    address(http),
+                    ListenAddress.parse("--http", http),
                     path,
-                    () -> Optional.ofNullable(standing.get()).flatMap(Candidacy::leadership),
+                    () -> Optional.ofNullable(standing.get()).flatMap(Candidacy::leadership).filter(service::isServing),
                     reportedLease,
                     first::get);
             opened.push(endpoint::close);
             say("serving GET /leader on port " + endpoint.port());
         }
+        Optional<MetricsEndpoint> exported = serveMetrics(session);
         Candidacy candidacy = join(session, service, listeners);
+        exported.ifPresent(endpoint -> endpoint.addCandidacy(candidacy));
         standing.set(candidacy);
         Duration timeout = Duration.ofMillis(sessionTimeoutMillis);
         opened.push(() -> service.leave(candidacy, timeout));
@@ -395,6 +411,7 @@ public final class ElectCommand implements Callable<Integer> {
                 .content(content)
                 .executor(listeners)
                 .listener(service)
+                .drain(service::drain)
                 .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
                 .start();
     }
@@ -425,17 +442,6 @@ public final class ElectCommand implements Callable<Integer> {
                 + " it only to try elect. Other instances can join this one with --servers "
                 + own.connectString() + " --path " + path);
         return own.connectString();
-    }
-
-    private InetSocketAddress address(String text) {
-        int colon = text.lastIndexOf(':');
-        String host = colon < 0 ? "" : text.substring(0, colon);
-        try {
-            int port = Integer.parseInt(text.substring(colon + 1));
-            return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
-        } catch (IllegalArgumentException e) {
-            throw usageError("Invalid --http '" + text + "': expected [HOST]:PORT with a port of 0 to 65535.");
-        }
     }
 
     /** Closes all resources. A concurrent caller blocks until the cleanup has finished. */

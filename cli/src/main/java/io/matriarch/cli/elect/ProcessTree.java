@@ -1,7 +1,5 @@
 package io.matriarch.cli.elect;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,21 +63,12 @@ final class ProcessTree {
     }
 
     private boolean isMarked(ProcessHandle one) {
-        return read(one, "limits").contains(mark) || read(one, "environ").contains(mark);
+        return ProcFiles.read(one, "limits").contains(mark) || ProcFiles.read(one, "environ").contains(mark);
     }
 
     /** A zombie process counts as exited, because its parent may never reap it. */
     private static boolean isLiving(ProcessHandle one) {
-        String state = read(one, "stat");
+        String state = ProcFiles.read(one, "stat");
         return one.isAlive() && !state.startsWith(" Z", state.lastIndexOf(')') + 1);
-    }
-
-    /** Reads a file in /proc. Returns an empty string if the file does not exist (not Linux) or belongs to another user. */
-    private static String read(ProcessHandle one, String file) {
-        try {
-            return Files.readString(PROCESSES.resolve(one.pid() + "/" + file), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
-        }
     }
 }

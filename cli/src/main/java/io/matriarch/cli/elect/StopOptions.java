@@ -26,6 +26,13 @@ final class StopOptions {
             description = "Signal that asks COMMAND to stop, such as QUIT for nginx. Default: TERM.")
     private String signal = "TERM";
 
+    @Option(
+            names = "--kill-mode",
+            paramLabel = "MODE",
+            description = "Processes that get the stop signal: MAIN, ALL, or AUTO for the main process and the"
+                    + " foreground command of a wrapper script. Default: AUTO.")
+    private StopSignals.Mode mode = StopSignals.Mode.AUTO;
+
     @Option(names = "--once", description = "Exit when leadership is lost, instead of rejoining the election.")
     private boolean isOnce;
 
@@ -62,14 +69,14 @@ final class StopOptions {
         return graceMillis == null ? null : Duration.ofMillis(graceMillis);
     }
 
-    /** Returns the stop signal without the SIG prefix. Throws IllegalArgumentException if it is invalid. */
-    String signal() {
+    /** Throws IllegalArgumentException if the stop signal is invalid. */
+    StopSignals.Policy policy() {
         String name = signal.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
         if (!SIGNALS.contains(name)) {
             throw new IllegalArgumentException(
                     "Invalid --stop-signal '" + signal + "': expected one of " + String.join(", ", SIGNALS) + ".");
         }
-        return name;
+        return new StopSignals.Policy(name, mode);
     }
 
     /** Throws IllegalArgumentException if an exit status is invalid. */

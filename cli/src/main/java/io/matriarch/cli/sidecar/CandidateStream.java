@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lease is reported as a time on the service's clock. If a reading c of that clock arrived at time s, the service's clock showed at
  * least c then. A lease that ends at time e therefore lasts at least until it shows c + (e - s), however long the reading or the line was
- * delayed. The znode is kept until e, unless the service closes the connection. The sidecar closes it only after e.
+ * delayed. The znode is kept until e, unless the service closes the connection or reports the end of a drain. The sidecar closes the
+ * connection only after e.
  */
 final class CandidateStream {
     private static final int LINES_PER_SILENCE = 4;
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Channel channel;
+    private final ElectionMonitor monitor;
     private final StreamRequest request;
     private final boolean hasHeartbeats;
     private final long silenceNanos;
@@ -48,6 +52,12 @@ final class CandidateStream {
     private @Nullable Member leader;
     private @Nullable Future<?> timer;
 
+    /** The last request of an operator to step down. */
+    private @Nullable Drain drain;
+
+    /** {@code finished} is released when the service has given up the leadership. */
+    private record Drain(Leadership leadership, CountDownLatch finished) {}
+
     /**
      * Joins the election. The caller sends the response's head, and then calls {@link #report}.
      *
@@ -56,8 +66,9 @@ final class CandidateStream {
      * @throws IllegalArgumentException if the request is invalid
      */
     CandidateStream(
-            Channel channel, ElectionSession session, StreamRequest request, boolean hasHeartbeats, Duration silence) {
+            Channel channel, ElectionSession session, ElectionMonitor monitor, StreamRequest request, boolean hasHeartbeats, Duration silence) {
         this.channel = channel;
+        this.monitor = monitor;
         this.request = request;
         this.hasHeartbeats = hasHeartbeats;
         this.silenceNanos = silence.toNanos();
@@ -69,6 +80,7 @@ final class CandidateStream {
                 .priority(request.priority())
                 .content(request.data())
                 .listener(this::listen)
+                .drain(this::awaitDrain)
                 .start();
         this.follower = request.isLock()
                 ? null
@@ -78,6 +90,31 @@ final class CandidateStream {
                             report();
                         }))
                         .start();
+        if (!request.isLock()) {
+            monitor.joined(candidacy);
+        }
+    }
+
+    /** Runs on a thread of the library, which renews the lease until this method has returned. */
+    private void awaitDrain(Leadership leadership) throws InterruptedException {
+        if (request.graceMillis() > 0 && channel.isOpen()) {
+            Drain started = new Drain(leadership, new CountDownLatch(1));
+            channel.eventLoop().execute(() -> {
+                drain = started;
+                report();
+            });
+            var unused = started.finished().await(request.graceMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Hands over at once, because the service will not use this token again. A late message must not affect a later leadership. */
+    void drained(long fencingToken) {
+        if (drain != null
+                && drain.leadership().fencingToken() == fencingToken
+                && drain.leadership().isCurrent()) {
+            promise.waive();
+            drain.finished().countDown();
+        }
     }
 
     /** Runs on a thread of the library, which deletes the znode only after this method has returned. */
@@ -136,6 +173,10 @@ final class CandidateStream {
             candidacy.resign(ChronoUnit.FOREVER.getDuration());
         }
         Leadership leadership = isSuspended ? null : candidacy.leadership().orElse(null);
+        Drain current = drain != null && drain.leadership().equals(leadership) ? drain : null;
+        if (current != null && current.finished().getCount() == 0) {
+            leadership = null;
+        }
         Duration lease = leadership == null ? Duration.ZERO : promise.extend(leadership, Duration.ofNanos(leftNanos));
         long intervalNanos = silenceNanos / LINES_PER_SILENCE;
         ObjectNode line;
@@ -147,10 +188,14 @@ final class CandidateStream {
                     .put("validUntil", clockMillis + validMillis)
                     .put("fencingToken", Long.toString(leadership.fencingToken()))
                     .put("term", leadership.term());
+            if (current != null) {
+                line.put("draining", true);
+            }
             // The servers may have granted a shorter session timeout. The difference is a quarter of it.
             intervalNanos = Math.min(
                     intervalNanos,
                     leadership.timeToStop().minus(leadership.remaining()).toNanos() / 2);
+            intervalNanos = nextLineNanos(intervalNanos, lease);
         }
         if (leader != null) {
             line.putObject("leader")
@@ -162,6 +207,11 @@ final class CandidateStream {
             send(line);
         }
         schedule(this::report, intervalNanos);
+    }
+
+    /** Shortens the interval as a lease runs out, so that even a late renewal reaches the service before its lease has expired. */
+    static long nextLineNanos(long intervalNanos, Duration lease) {
+        return Math.min(intervalNanos, Math.max(MIN_INTERVAL_NANOS, lease.toNanos() / 2));
     }
 
     /** Sends the last line and leaves the election. The connection is closed when the last reported lease has expired. */
@@ -191,6 +241,7 @@ final class CandidateStream {
         var unused = candidacy.closeAsync();
         if (follower != null) {
             follower.close();
+            monitor.left(candidacy);
         }
     }
 

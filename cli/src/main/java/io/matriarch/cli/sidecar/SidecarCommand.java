@@ -2,12 +2,15 @@ package io.matriarch.cli.sidecar;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.metrics.MetricsEndpoint;
+import io.matriarch.cli.metrics.MetricsOption;
 import io.matriarch.cli.option.TimeSpan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -75,6 +78,9 @@ public final class SidecarCommand implements Callable<Integer> {
                     + " again. Default: report the loss and stay out.")
     private boolean mayRejoin;
 
+    @Mixin
+    private MetricsOption metrics = new MetricsOption();
+
     @Override
     public Integer call() throws InterruptedException {
         if (System.getProperty("matriarch.log.level") == null) {
@@ -86,9 +92,13 @@ public final class SidecarCommand implements Callable<Integer> {
         SocketAddress address = address();
         ElectionSession session = session();
         SidecarServer server;
+        Optional<MetricsEndpoint> exported = serveMetrics(session);
+        ElectionMonitor monitor = new ElectionMonitor(session, exported.orElse(null), this::say);
         try {
-            server = new SidecarServer(address, session, Duration.ofMillis(sessionTimeoutMillis / 2), maxConnections);
+            Duration silence = Duration.ofMillis(sessionTimeoutMillis / 2);
+            server = new SidecarServer(address, session, monitor, silence, maxConnections);
         } catch (IOException e) {
+            exported.ifPresent(MetricsEndpoint::close);
             session.close();
             throw usageError("cannot listen on " + listen + ": " + e.getMessage());
         }
@@ -100,6 +110,15 @@ public final class SidecarCommand implements Callable<Integer> {
         say("listening on " + server.address());
         new CountDownLatch(1).await();
         return ExitCode.OK;
+    }
+
+    private Optional<MetricsEndpoint> serveMetrics(ElectionSession session) {
+        try {
+            return metrics.serve(session, this::say);
+        } catch (IllegalArgumentException e) {
+            session.close();
+            throw usageError(String.valueOf(e.getMessage()));
+        }
     }
 
     private ElectionSession session() {

@@ -38,7 +38,7 @@ final class SidecarServer implements AutoCloseable {
      * @param maxConnections further requests are rejected
      * @throws IOException if the address cannot be bound
      */
-    SidecarServer(SocketAddress address, ElectionSession session, Duration silence, int maxConnections)
+    SidecarServer(SocketAddress address, ElectionSession session, ElectionMonitor monitor, Duration silence, int maxConnections)
             throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap().group(loop).childHandler(new ChannelInitializer<Channel>() {
             @Override
@@ -47,7 +47,7 @@ final class SidecarServer implements AutoCloseable {
                 channel.pipeline()
                         .addLast(
                                 new HttpServerCodec(),
-                                new StreamHandler(session, silence, connections.size() > maxConnections));
+                                new StreamHandler(session, monitor, silence, connections.size() > maxConnections));
             }
         });
         try {

@@ -36,18 +36,21 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private static final int REQUEST_SECONDS = 10;
     private static final int MAX_READING_CHARS = 32;
+    private static final String DRAINED = "drained ";
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
     private final ElectionSession session;
+    private final ElectionMonitor monitor;
     private final Duration silence;
     private final boolean isOverLimit;
     private final StringBuilder reading = new StringBuilder();
     private boolean hasRequest;
     private @Nullable CandidateStream stream;
 
-    StreamHandler(ElectionSession session, Duration silence, boolean isOverLimit) {
+    StreamHandler(ElectionSession session, ElectionMonitor monitor, Duration silence, boolean isOverLimit) {
         this.isOverLimit = isOverLimit;
         this.session = session;
+        this.monitor = monitor;
         this.silence = silence;
     }
 
@@ -71,7 +74,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
             } else if (message instanceof HttpRequest request && !hasRequest) {
                 open(context, request);
             } else if (message instanceof HttpContent content && stream != null) {
-                readClock(content.content(), stream);
+                readLines(content.content(), stream);
             }
         } catch (IllegalArgumentException e) {
             fail(context, HttpResponseStatus.BAD_REQUEST, String.valueOf(e.getMessage()));
@@ -102,7 +105,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
                     "A POST needs 'Transfer-Encoding: chunked' for its heartbeats. Use GET for a stream without them.");
         } else {
             StreamRequest parsed = StreamRequest.parse(query.path().equals("/lock"), query.parameters());
-            CandidateStream opened = new CandidateStream(context.channel(), session, parsed, isPost, silence);
+            CandidateStream opened = new CandidateStream(context.channel(), session, monitor, parsed, isPost, silence);
             stream = opened;
             if (HttpUtil.is100ContinueExpected(request)) {
                 var unused =
@@ -124,7 +127,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
                                 .matches());
     }
 
-    private void readClock(ByteBuf bytes, CandidateStream target) {
+    private void readLines(ByteBuf bytes, CandidateStream target) {
         while (bytes.isReadable()) {
             char next = (char) bytes.readUnsignedByte();
             if (next != '\n' && reading.length() < MAX_READING_CHARS) {
@@ -132,7 +135,11 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
             } else {
                 String text = reading.toString().strip();
                 reading.setLength(0);
-                target.heartbeat(StreamRequest.clockMillis(text));
+                if (text.startsWith(DRAINED)) {
+                    target.drained(StreamRequest.fencingToken(text.substring(DRAINED.length())));
+                } else {
+                    target.heartbeat(StreamRequest.clockMillis(text));
+                }
             }
         }
     }

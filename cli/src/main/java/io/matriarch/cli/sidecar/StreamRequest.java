@@ -11,10 +11,11 @@ import java.util.Map;
  * @param isLock whether the stream ends with its first lease
  * @param waits whether the service queues behind other candidates
  * @param clockMillis the service's clock before it sent the request
+ * @param graceMillis how long the service may keep leading after an operator has asked it to step down
  */
 record StreamRequest(
-        String path, boolean isLock, Layout layout, String data, int priority, boolean waits, long clockMillis) {
-    private static final List<String> NAMES = List.of("path", "data", "priority", "layout", "wait", "clock");
+        String path, boolean isLock, Layout layout, String data, int priority, boolean waits, long clockMillis, long graceMillis) {
+    private static final List<String> NAMES = List.of("path", "data", "priority", "layout", "wait", "clock", "grace");
     private static final List<Layout> SHARED =
             List.of(Layout.MATRIARCH, Layout.CURATOR_LATCH, Layout.CURATOR_SELECTOR, Layout.KAZOO, Layout.MESOS);
 
@@ -32,6 +33,8 @@ record StreamRequest(
         }
         String priority = value(query, "priority", "0");
         String wait = value(query, "wait", "true");
+        String grace = value(query, "grace", "0");
+        require(grace.matches("\\d{1,9}"), "grace", grace, "whole milliseconds, such as 30000");
         require(priority.matches("\\d{1,4}"), "priority", priority, "0 to 9999");
         require(wait.equals("true") || wait.equals("false"), "wait", wait, "true or false");
         return new StreamRequest(
@@ -41,13 +44,20 @@ record StreamRequest(
                 value(query, "data", ""),
                 Integer.parseInt(priority),
                 wait.equals("true"),
-                clockMillis(value(query, "clock", "0")));
+                clockMillis(value(query, "clock", "0")),
+                Long.parseLong(grace));
     }
 
     /** Parses a reading of the service's clock. Throws IllegalArgumentException if it is invalid. */
     static long clockMillis(String text) {
         require(text.matches("-?\\d{1,15}"), "clock", text, "whole milliseconds of a monotonic clock");
         return Long.parseLong(text);
+    }
+
+    /** Parses a fencing token. Throws IllegalArgumentException if it is invalid. */
+    static long fencingToken(String text) {
+        require(text.matches("\\d{1,19}"), "token", text, "the fencingToken of a line");
+        return Long.parseUnsignedLong(text);
     }
 
     private static Layout layout(String name, boolean isLock) {

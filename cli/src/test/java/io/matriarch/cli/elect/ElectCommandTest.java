@@ -26,6 +26,7 @@ class ElectCommandTest {
                 "--session-timeout=0s     | must be 1s or more",
                 "--session-timeout=-5s    | is not a duration",
                 "--session-timeout=720h   | must be 100 ms to 6 days",
+                "--metrics=nowhere        | expected [HOST]:PORT",
                 "--stop-signal=KILL       | expected one of",
                 "--lost-exit-code=256     | expected 0 to 255",
                 "--skip-exit-code=1       | requires --no-wait",

@@ -1,6 +1,8 @@
 package io.matriarch.cli.elect;
 
+import static io.matriarch.cli.HttpGet.get;
 import static io.matriarch.cli.elect.ElectFixture.IDLE;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -66,12 +68,18 @@ class ElectCronTest {
         jobExistsSince(newYear.minusYears(2).minusDays(1).toInstant());
         String script = "echo runs $MATRIARCH_SCHEDULED_TIME; case $MATRIARCH_SCHEDULED_TIME in "
                 + (newYear.getYear() - 1) + "*) exit 7 ;; esac";
-        RunningElect first = job(script);
+        RunningElect first = job(script, "--metrics", "127.0.0.1:0");
+        String port = first.await("on port (\\d+)").group(1);
         for (int back = 2; back >= 0; back--) {
             assertThat(first.await("^runs (.*)").group(1))
                     .isEqualTo(newYear.minusYears(back).toInstant().toString());
         }
         first.await("exited with status 0");
+        await().untilAsserted(() -> assertThat(get(port, "/metrics").body().lines())
+                .containsOnlyOnce(
+                        "# TYPE matriarch_job_runs_seconds summary",
+                        "matriarch_job_runs_seconds_count{name=\"/election\",outcome=\"success\"} 2",
+                        "matriarch_job_runs_seconds_count{name=\"/election\",outcome=\"failure\"} 1"));
         first.process().destroy();
         first.status();
 

@@ -1,11 +1,16 @@
 package io.matriarch.cli.sidecar;
 
 import static io.matriarch.cli.sidecar.StreamClient.clock;
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.HeldLock;
+import io.matriarch.cli.HttpGet;
+import io.matriarch.cli.StepDownRequests;
+import io.matriarch.cli.metrics.MetricsEndpoint;
+import io.matriarch.cli.metrics.MetricsOption;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
@@ -15,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The streaming API, with a real server and real sockets. */
 @Timeout(90)
@@ -30,6 +37,8 @@ class SidecarServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private final List<StreamClient> clients = new ArrayList<>();
+    private final List<String> log = new CopyOnWriteArrayList<>();
+    private MetricsEndpoint metrics;
     private TestEnsemble ensemble;
     private ElectionSession session;
     private ElectionSession other;
@@ -43,8 +52,12 @@ class SidecarServerTest {
                 .sessionTimeout(TIMEOUT)
                 .start();
         other = ElectionSession.builder(ensemble.connectString()).start();
+        metrics = CommandLine.populateCommand(new MetricsOption(), "--metrics=127.0.0.1:0")
+                .serve(session, log::add)
+                .orElseThrow();
+        ElectionMonitor monitor = new ElectionMonitor(session, metrics, log::add);
         server = new SidecarServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, TIMEOUT.dividedBy(2), 3);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, monitor, TIMEOUT.dividedBy(2), 3);
     }
 
     @AfterEach
@@ -53,6 +66,7 @@ class SidecarServerTest {
             client.close();
         }
         stopSidecar().get();
+        metrics.close();
         other.close();
         ensemble.close();
     }
@@ -130,6 +144,71 @@ class SidecarServerTest {
         assertThat(client.validUntil).isLessThanOrEqualTo(handoverMillis);
     }
 
+    /** The client sends heartbeats and ignores the drain. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&grace=500"})
+    void aStepDownKeepsEveryReportedLease_andTheServiceStaysACandidate(String grace) throws Exception {
+        StreamClient client = post("/election?path=/e" + grace);
+        long term = client.await("leading").get("term").asLong();
+        CompletableFuture<Long> leadsAt = successor();
+        StepDownRequests.send(ensemble, "/e", term);
+        client.await("waiting");
+        assertThat(client.validUntil).isLessThanOrEqualTo(leadsAt.get());
+    }
+
+    @Test
+    void aDrainRenewsTheLeaseUntilTheServiceHasFinished() throws Exception {
+        StreamClient client = post("/election?path=/e&grace=3600000");
+        JsonNode first = client.await("leading");
+        long token = first.get("fencingToken").asLong();
+        CompletableFuture<Long> leadsAt = successor();
+        StepDownRequests.send(ensemble, "/e", first.get("term").asLong());
+        JsonNode line = first;
+        while (!line.has("draining") || clock() < first.get("validUntil").asLong()) {
+            client.heartbeat(Long.toString(clock()));
+            client.heartbeat("drained " + (token - 1));
+            line = client.next();
+            assertThat(line.get("state").asText()).isEqualTo("leading");
+        }
+        assertThat(leadsAt).isNotDone();
+        client.heartbeat("drained " + token);
+        client.await("waiting");
+        leadsAt.get();
+    }
+
+    @Test
+    void eachLeaderIsLoggedOnce_andAnElectionIsExportedWhileItHasAStream() throws Exception {
+        String port = log.remove(0).replaceAll(".* ", "");
+        StreamClient first = get("/election?path=/a%22b");
+        String firstToken = first.await("leading").get("fencingToken").asText();
+        StreamClient second = get("/election?path=/a%22b");
+        second.await("waiting");
+        get("/lock?path=/lock").await("leading");
+        await().until(() -> !log.isEmpty());
+        first.close();
+        String secondToken = second.await("leading").get("fencingToken").asText();
+        await().until(() -> log.size() > 1);
+        assertThat(log).hasSize(2).allMatch(line -> line.contains("process " + ProcessHandle.current().pid()));
+        assertThat(log.get(0)).endsWith(firstToken);
+        assertThat(log.get(1)).endsWith(secondToken);
+        assertThat(HttpGet.get(port, "/metrics").body())
+                .containsOnlyOnce("matriarch_candidacy_leading{path=\"/a\\\"b\"} 1.0")
+                .doesNotContain("/lock");
+        second.close();
+        await().until(() -> !HttpGet.get(port, "/metrics").body().contains("matriarch_candidacy"));
+    }
+
+    @Test
+    void aLineFollowsEveryRenewalBeforeThePreviousLeaseEnds() {
+        for (int spareMillis = 20; spareMillis < 5000; spareMillis += 10) {
+            Duration left = Duration.ofSeconds(5);
+            while (left.toMillis() >= spareMillis) {
+                left = left.minusNanos(CandidateStream.nextLineNanos(1_250_000_000, left));
+            }
+            assertThat(left).as("after a renewal with %d ms left", spareMillis).isPositive();
+        }
+    }
+
     @Test
     void requestsBeyondTheLimitAreRejectedUntilOneEnds() throws Exception {
         StreamClient first = get("/election?path=/e");
@@ -201,6 +280,7 @@ class SidecarServerTest {
                 "GET /election?path=/e&layout=read  |                        | 400 | KAZOO",
                 "GET /election?path=/e&priority=-1  |                        | 400 | 9999",
                 "GET /election?path=/e&clock=1.5    |                        | 400 | milliseconds",
+                "GET /election?path=/e&grace=5s     |                        | 400 | milliseconds",
                 "GET /election?path=/%zz            |                        | 400 | zz",
                 "GET /election?path=/e              | Origin: http://a.test  | 403 | Origin",
                 "GET /election?path=/e              | Host: a.test           | 403 | localhost",

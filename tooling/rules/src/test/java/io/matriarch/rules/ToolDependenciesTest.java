@@ -82,6 +82,7 @@ class ToolDependenciesTest {
                 "com.fasterxml.jackson..",
                 "com.github.difflib..",
                 "com.sun.net.httpserver..",
+                "io.micrometer..",
                 "io.netty..",
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
