@@ -19,13 +19,13 @@ import org.apache.zookeeper.Watcher;
 
 /**
  * Finds the kinds of znodes that a running recipe uses, including short-lived ones, and deletes one znode of a kind. A kind is a path
- * relative to the recipe's, with {@code *} for numbers and IDs. It stands for the oldest such znode, which is the holder of a lock or the
- * leader. With the suffix {@code @last} it stands for the newest, which is a waiter.
+ * relative to the recipe's, with {@code *} for numbers, IDs and processes. It stands for the oldest such znode, which is the holder of a
+ * lock or the leader. With the suffix {@code @last} it stands for the newest, which is a waiter.
  */
 final class ZnodeKinds {
     static final String LAST = "@last";
     private static final Pattern VARIABLE =
-            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|[0-9]+");
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|[0-9]+(@[\\w.~]+)?");
     private static final Pattern SEQUENTIAL = Pattern.compile(".*[0-9]{10}");
 
     private final Operator operator;
