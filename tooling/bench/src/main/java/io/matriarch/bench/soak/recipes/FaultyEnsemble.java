@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
-/** Three server processes, and the faults that strike all of them. Not thread-safe. */
+/** Server processes, and the faults that strike all of them. Not thread-safe. */
 final class FaultyEnsemble implements AutoCloseable {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final String ADMINISTRATOR = "admin:soak";
 
     /** A step of the trial that runs while no quorum exists. */
@@ -45,15 +45,10 @@ final class FaultyEnsemble implements AutoCloseable {
         this.directory = directory;
         this.timeout = settings.timeout();
         this.random = random;
-        EnsembleOptions options = EnsembleOptions.of(directory, settings.flavor(), 3)
+        EnsembleOptions options = options(settings, directory)
                 .withSetting("tickTime", Long.toString(timeout.toMillis() / 10))
                 .withSetting("initLimit", "30")
-                .withSetting("syncLimit", "10")
-                // A killed process loses no written data, and a busy disk must not count against a recipe.
-                .withSetting("forceSync", "no")
-                .withJvmFlag(
-                        "-XX:TieredStopAtLevel=1") // the servers are too short-lived to repay the optimizing compiler
-                .withJvmFlag("-XX:+UseSerialGC");
+                .withSetting("syncLimit", "10");
         if (fault == Fault.RESTORE) {
             options = options.withSetting("admin.enableServer", "true")
                     .withSetting("admin.serverAddress", "127.0.0.1")
@@ -65,6 +60,16 @@ final class FaultyEnsemble implements AutoCloseable {
             adminPorts.put(server.sid(), port);
             Files.writeString(config(server), "admin.serverPort=" + port + "\n", StandardOpenOption.APPEND);
         }
+    }
+
+    /** Returns the options that all trials share. */
+    static EnsembleOptions options(ProgressSettings settings, Path directory) {
+        return EnsembleOptions.of(directory, settings.flavor(), settings.servers())
+                // A killed process loses no written data, and a busy disk must not count against a recipe.
+                .withSetting("forceSync", "no")
+                .withJvmFlag(
+                        "-XX:TieredStopAtLevel=1") // the servers are too short-lived to repay the optimizing compiler
+                .withJvmFlag("-XX:+UseSerialGC");
     }
 
     private static String administratorDigest() {
@@ -103,7 +108,7 @@ final class FaultyEnsemble implements AutoCloseable {
             case OUTAGE_1 -> outage(all, timeout, () -> {});
             case OUTAGE_2 -> outage(all, timeout.multipliedBy(2), duringOutage);
             case OUTAGE_4 -> outage(all, timeout.multipliedBy(4), duringOutage);
-            case LOST_QUORUM -> outage(all.subList(0, 2), timeout.multipliedBy(2), duringOutage);
+            case LOST_QUORUM -> outage(all.subList(0, all.size() / 2 + 1), timeout.multipliedBy(2), duringOutage);
             case ROLLING_RESTART -> {
                 for (ServerProcess server : all) {
                     server.stop();
@@ -122,7 +127,7 @@ final class FaultyEnsemble implements AutoCloseable {
                         server.directory().resolve("data/version-2").toFile()));
                 ensemble.startAll();
             }
-            case DELETE_ZNODE, DELETE_PATH -> throw new IllegalArgumentException(fault + " is not a server fault");
+            default -> throw new IllegalArgumentException(fault + " is not a fault of all servers");
         }
         return awaitQuorum();
     }
@@ -134,7 +139,7 @@ final class FaultyEnsemble implements AutoCloseable {
         ensemble.startAll();
     }
 
-    private static void kill(List<ServerProcess> victims) {
+    static void kill(List<ServerProcess> victims) {
         victims.forEach(ServerProcess::signalKill);
         victims.forEach(ServerProcess::kill);
     }
@@ -192,7 +197,7 @@ final class FaultyEnsemble implements AutoCloseable {
         }
     }
 
-    private static Path config(ServerProcess server) {
+    static Path config(ServerProcess server) {
         return server.directory().resolve("zoo.cfg");
     }
 

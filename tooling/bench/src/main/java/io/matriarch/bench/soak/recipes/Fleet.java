@@ -75,6 +75,10 @@ abstract class Fleet implements ProgressChecker.Subject, AutoCloseable {
         }
     }
 
+    final boolean isClosed() {
+        return isClosed;
+    }
+
     final int size() {
         return context.deployment().instances();
     }

@@ -23,11 +23,15 @@ final class Instance implements AutoCloseable {
     private final MeterRegistry metrics = new SimpleMeterRegistry();
 
     Instance(int number, String servers, Duration timeout, boolean rejoinsAfterDataLoss, Consumer<String> log) {
+        this(
+                number,
+                ElectionSession.builder(servers).sessionTimeout(timeout).rejoinAfterDataLoss(rejoinsAfterDataLoss),
+                log);
+    }
+
+    Instance(int number, ElectionSession.Builder builder, Consumer<String> log) {
         this.number = number;
-        this.session = ElectionSession.builder(servers)
-                .sessionTimeout(timeout)
-                .rejoinAfterDataLoss(rejoinsAfterDataLoss)
-                .onWarning(warning -> {
+        this.session = builder.onWarning(warning -> {
                     warnings.add(warning);
                     log.accept("instance " + number + " warns: " + warning);
                 })

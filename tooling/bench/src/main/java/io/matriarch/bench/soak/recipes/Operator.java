@@ -17,6 +17,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and deletes znodes with ZooKeeper's plain client, independently of the library under test. Thread-safe. */
@@ -53,6 +54,19 @@ final class Operator implements AutoCloseable {
         } catch (KeeperException.NoNodeException e) {
             return Optional.empty();
         }
+    }
+
+    /** Waits for an ephemeral znode, and returns the ID of its session. */
+    long awaitOwner(String path) throws KeeperException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.multipliedBy(5).toNanos();
+        while (System.nanoTime() - deadlineNanos < 0) {
+            Stat stat = client().exists(path, false);
+            if (stat != null) {
+                return stat.getEphemeralOwner();
+            }
+            Thread.sleep(50);
+        }
+        throw new KeeperException.NoNodeException(path);
     }
 
     /** Returns the names of the children, or none if the znode is missing. */

@@ -13,13 +13,17 @@ import java.util.Locale;
 record Outcome(Verdict verdict, Duration took, String detail) {
     /** Ordered from best to worst. */
     enum Verdict {
-        /** The recipe worked again in time. */
+        /** The recipe worked again in time, or kept its leases. */
         WORKS,
         /** Every instance reported in time why the recipe cannot work, and the fault justifies that. */
         REPORTS,
-        /** Neither a pass nor a violation: this JVM was starved of CPU time, or the fault missed its znode. */
+        /** Neither a pass nor a violation: this JVM was starved of CPU time, or the fault missed its target. */
         INCONCLUSIVE,
         VIOLATION
+    }
+
+    static Outcome inconclusive(String why) {
+        return new Outcome(Verdict.INCONCLUSIVE, Duration.ZERO, why);
     }
 
     boolean isPass() {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The results of a run.
@@ -15,8 +16,12 @@ import java.util.TreeSet;
  * @param notApplicable the faults that the servers cannot have, with the reason
  */
 record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<Fault, String> notApplicable) {
+    private List<CaseResult> judged() {
+        return results.stream().filter(CaseResult::isJudged).toList();
+    }
+
     List<CaseResult> with(Outcome.Verdict verdict) {
-        return results.stream()
+        return judged().stream()
                 .filter(result -> result.outcome().verdict() == verdict)
                 .toList();
     }
@@ -31,26 +36,39 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
 
     String text() {
         StringBuilder text = new StringBuilder();
-        if (!results.isEmpty()) {
+        if (!faults(false).isEmpty()) {
             text.append("Seconds from the end of the fault until the recipe worked again, in the slowest case:\n\n");
-            appendTable(text);
+            appendTable(text, faults(false), ProgressReport::progressCell);
             appendDeletedKinds(text);
         }
+        if (!faults(true).isEmpty()) {
+            text.append("Leases lost/held while a minority failed (and how many were held through a victim):\n\n");
+            appendTable(text, faults(true), ProgressReport::lossCell);
+            appendLeases(text, "Matriarch's recipes", judged());
+            appendLeases(text, "Curator's LeaderLatch, for comparison", resultsOf(Recipe.CURATOR_LATCH));
+        }
         notApplicable.forEach((fault, why) -> text.append("not applicable: " + fault + ": " + why + "\n"));
-        for (CaseResult result : results) {
+        for (CaseResult result : judged()) {
             if (!result.outcome().isPass()) {
                 text.append(result + "\n  repeat with: " + command(result) + "\n");
             }
         }
-        return text + "cases: " + results.size() + ", working: "
+        return text + "cases: " + judged().size() + ", working: "
                 + with(Outcome.Verdict.WORKS).size() + ", reporting: "
                 + with(Outcome.Verdict.REPORTS).size() + ", inconclusive: "
                 + with(Outcome.Verdict.INCONCLUSIVE).size() + ", violations: "
                 + with(Outcome.Verdict.VIOLATION).size() + "\n";
     }
 
-    private void appendTable(StringBuilder text) {
-        List<Fault> faults = results.stream().map(CaseResult::fault).distinct().toList();
+    private List<Fault> faults(boolean ofMinority) {
+        return results.stream()
+                .map(CaseResult::fault)
+                .filter(fault -> fault.strikesMinority() == ofMinority)
+                .distinct()
+                .toList();
+    }
+
+    private void appendTable(StringBuilder text, List<Fault> faults, Function<List<CaseResult>, String> cell) {
         Table table = new Table().left("", 17);
         for (Fault fault : faults) {
             table = table.right(fault.toString(), "reports".length());
@@ -58,18 +76,34 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
         text.append(table.header()).append('\n');
         for (Recipe recipe : Recipe.values()) {
             List<CaseResult> row = resultsOf(recipe);
-            if (!row.isEmpty()) {
+            if (row.stream().anyMatch(result -> faults.contains(result.fault()))) {
                 List<String> cells = new ArrayList<>(List.of(recipe.toString()));
-                faults.forEach(fault -> cells.add(cell(row, fault)));
+                faults.forEach(fault -> cells.add(cell.apply(
+                        row.stream().filter(result -> result.fault() == fault).toList())));
                 text.append(table.row(cells.toArray())).append('\n');
             }
         }
         text.append('\n');
     }
 
-    private static String cell(List<CaseResult> row, Fault fault) {
-        return row.stream()
-                .filter(result -> result.fault() == fault)
+    private static LeaseCount leases(List<CaseResult> cases) {
+        return cases.stream().map(CaseResult::leases).reduce(LeaseCount.NONE, LeaseCount::plus);
+    }
+
+    private static void appendLeases(StringBuilder text, String holders, List<CaseResult> cases) {
+        LeaseCount count = leases(cases);
+        if (count.held() > 0) {
+            text.append(holders + ": lost " + count.lost() + " of " + count.held() + " leases; " + count.onVictims()
+                    + " were held through a victim\n");
+        }
+    }
+
+    private static String lossCell(List<CaseResult> cases) {
+        return cases.isEmpty() ? "-" : leases(cases).toString();
+    }
+
+    private static String progressCell(List<CaseResult> cases) {
+        return cases.stream()
                 .map(CaseResult::outcome)
                 .max(Comparator.comparing(Outcome::verdict).thenComparing(Outcome::took))
                 .map(worst -> switch (worst.verdict()) {
@@ -100,8 +134,9 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
 
     private String command(CaseResult result) {
         return "bin/matriarch soak recipes --seed " + settings.seed() + " --flavor "
-                + settings.flavor().name().toLowerCase(Locale.ROOT) + " --session-timeout "
-                + settings.timeout().toMillis() + " --faults " + result.fault() + " --recipes "
+                + settings.flavor().name().toLowerCase(Locale.ROOT) + " --servers " + settings.servers()
+                + (result.fault().strikesMinority() ? "" : " --session-timeout " + settings.timeout().toMillis())
+                + " --faults " + result.fault() + " --recipes "
                 + result.deployment().recipe() + " --instances "
                 + result.deployment().instances()
                 + (result.znode().isEmpty() ? "" : " --znode '" + result.znode() + "'");

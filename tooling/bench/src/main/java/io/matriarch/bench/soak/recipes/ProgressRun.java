@@ -42,7 +42,7 @@ final class ProgressRun {
         this.progress = progress;
     }
 
-    /** Returns a short plan: the long outage and one other fault, for every recipe with some of the instance counts. */
+    /** Returns a short plan: the long outage, another fault of all servers and one of a minority, with some of the instance counts. */
     static Map<Fault, List<Deployment>> samplePlan(long seed) {
         Random random = new Random(new Random(seed).nextLong());
         List<Deployment> inOutage = new ArrayList<>();
@@ -53,11 +53,14 @@ final class ProgressRun {
             inOutage.add(new Deployment(recipe, 2));
             inOther.add(new Deployment(recipe, List.of(1, 2, 5).get(random.nextInt(3))));
         }
-        List<Fault> others =
-                List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
+        List<Fault> others = new ArrayList<>(
+                EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
+        List<Fault> ofMinority = others.stream().filter(Fault::strikesMinority).toList();
+        others.removeAll(ofMinority);
         Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();
         plan.put(Fault.OUTAGE_2, inOutage);
         plan.put(others.get(random.nextInt(others.size())), inOther);
+        plan.put(ofMinority.get(random.nextInt(ofMinority.size())), inOther);
         return plan;
     }
 
@@ -67,10 +70,15 @@ final class ProgressRun {
         try (StallMeter clock = StallMeter.start()) {
             for (Map.Entry<Fault, List<Deployment>> entry : plan.entrySet()) {
                 Optional<String> obstacle = entry.getKey().obstacle(settings.flavor());
+                List<Deployment> tested = entry.getValue().stream()
+                        .filter(deployment -> deployment.recipe().isTestedBy(entry.getKey()))
+                        .toList();
                 if (obstacle.isPresent()) {
                     notApplicable.put(entry.getKey(), obstacle.get());
+                } else if (tested.isEmpty()) {
+                    notApplicable.put(entry.getKey(), "it tests none of the selected recipes");
                 } else {
-                    results.addAll(new FaultRun(entry.getKey(), clock).run(entry.getValue()));
+                    results.addAll(new FaultRun(entry.getKey(), clock).run(tested));
                 }
             }
         }
@@ -116,6 +124,7 @@ final class ProgressRun {
             CaseResult result = results.get(key);
             return result == null
                     || (result.outcome().verdict() == Outcome.Verdict.INCONCLUSIVE
+                            && (result.isJudged() || result.leases().onVictims() == 0)
                             && tries.getOrDefault(key, 0) < attempts);
         }
 
@@ -141,7 +150,10 @@ final class ProgressRun {
         private List<CaseResult> trial(List<Deployment> deployments) throws IOException, InterruptedException {
             Path directory = Files.createTempDirectory(settings.directory(), ++trials + "-" + fault + "-");
             StallClock.Reading start = clock.read();
-            List<CaseResult> found = new Trial(settings, fault, directory, clock).run(deployments, this::choose);
+            List<CaseResult> all = fault.strikesMinority()
+                    ? new MinorityTrial(settings, fault, directory, clock).run(deployments)
+                    : new Trial(settings, fault, directory, clock).run(deployments, this::choose);
+            List<CaseResult> found = all.stream().filter(CaseResult::isJudged).toList();
             StallClock.Reading end = clock.read();
             List<CaseResult> notPassed =
                     found.stream().filter(result -> !result.outcome().isPass()).toList();
@@ -152,7 +164,7 @@ final class ProgressRun {
             if (notPassed.isEmpty()) {
                 ChildProcesses.delete(directory.toFile());
             }
-            return found;
+            return all;
         }
     }
 }

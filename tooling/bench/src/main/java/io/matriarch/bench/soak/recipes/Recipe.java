@@ -19,7 +19,18 @@ enum Recipe {
     KEPT_ZNODE,
     CONTENT_WATCH,
     TREE_WATCH,
-    SERVICE_DISCOVERY;
+    SERVICE_DISCOVERY,
+    /** Curator's LeaderLatch, whose losses are reported for comparison. */
+    CURATOR_LATCH;
+
+    /** Whether the recipe takes part in this fault. A fault of a minority tests those that have a lease to lose. */
+    boolean isTestedBy(Fault fault) {
+        return switch (this) {
+            case ELECTION, JOB, SHARE, LOCK, READ_WRITE_LOCK, MULTI_LOCK, SEMAPHORE -> true;
+            case CURATOR_LATCH -> fault.strikesMinority();
+            default -> !fault.strikesMinority();
+        };
+    }
 
     /** Whether the recipe hands out fencing tokens, and therefore stays out by default after the servers have lost their data. */
     boolean isFenced() {
@@ -43,6 +54,7 @@ enum Recipe {
             case KEPT_ZNODE -> new KeptZnodeFleet(context);
             case CONTENT_WATCH, TREE_WATCH -> new WatchFleet(context);
             case SERVICE_DISCOVERY -> new DiscoveryFleet(context);
+            case CURATOR_LATCH -> throw new IllegalStateException("the progress of " + this + " is not tested");
         };
     }
 

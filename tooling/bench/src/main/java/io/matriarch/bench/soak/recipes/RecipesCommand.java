@@ -25,12 +25,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch soak recipes}: runs the matrix of recipes, instance counts and faults of the whole ensemble. */
+/** {@code matriarch soak recipes}: runs the matrix of recipes, instance counts and faults. */
 @Command(
         name = "recipes",
         mixinStandardHelpOptions = true,
         description = {
-            "Checks that every recipe works again within one session timeout after a fault of the whole ensemble.",
+            "Checks that every recipe works again within one session timeout after a fault of the whole ensemble,"
+                    + " and that no lease ends while a minority of the servers fails.",
             "Exit codes: 0 passed, 1 violation, 2 invalid options, 3 inconclusive, as on an overloaded machine."
         },
         footer = {
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  matriarch soak recipes",
             "  matriarch soak recipes --flavor apache",
+            "  matriarch soak recipes --minority --servers 5",
             "  matriarch soak recipes --faults outage-2 --recipes job --instances 1"
         })
 public final class RecipesCommand implements Callable<Integer> {
@@ -60,8 +62,14 @@ public final class RecipesCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeSpan.OrIntMillis.class,
             description = "Session timeout of the instances, at least 5s (default 6s)."
-                    + " A bare number is in milliseconds.")
+                    + " A bare number is in milliseconds. Faults of a minority always use the library's default.")
     private int timeoutMillis = 6000;
+
+    @Option(names = "--servers", paramLabel = "N", description = "Number of servers: 3 or 5 (default 3).")
+    private int servers = 3;
+
+    @Option(names = "--minority", description = "Inject only the faults of a minority: *-follower and *-leader.")
+    private boolean isMinorityOnly;
 
     @Option(
             names = "--faults",
@@ -109,6 +117,8 @@ public final class RecipesCommand implements Callable<Integer> {
         require(
                 timeoutMillis >= 5000,
                 "--session-timeout must be at least 5000, because ZooKeeper's client pauses for up to 2 s between attempts");
+        require(servers == 3 || servers == 5, "--servers must be 3 or 5, not " + servers);
+        require(!plan().isEmpty(), "--minority excludes all of --faults " + faults + ": omit one of the options");
         require(instances.stream().allMatch(count -> count >= 1 && count <= 5), "--instances must be from 1 to 5");
         require(
                 Installation.offers(flavor),
@@ -121,12 +131,13 @@ public final class RecipesCommand implements Callable<Integer> {
         ProgressSettings settings = new ProgressSettings(
                 seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed,
                 flavor,
+                servers,
                 Duration.ofMillis(timeoutMillis),
                 znode,
                 files.toAbsolutePath());
         out.printf(
-                "seed %d: 3 servers of %s, session timeout %d ms; files in %s%n",
-                settings.seed(), flavor.label(), timeoutMillis, settings.directory());
+                "seed %d: %d servers of %s, session timeout %d ms (%d ms if a minority fails); files in %s%n",
+                settings.seed(), servers, flavor.label(), timeoutMillis, MinorityTrial.TIMEOUT.toMillis(), settings.directory());
         out.flush();
         ProgressReport report = new ProgressRun(settings, ATTEMPTS, Integer.MAX_VALUE, line -> {
                     err.println(line);
@@ -142,7 +153,9 @@ public final class RecipesCommand implements Callable<Integer> {
         List<Deployment> deployments = new ArrayList<>();
         recipes.forEach(recipe -> instances.forEach(count -> deployments.add(new Deployment(recipe, count))));
         Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();
-        faults.forEach(fault -> plan.put(fault, deployments));
+        faults.stream()
+                .filter(fault -> !isMinorityOnly || fault.strikesMinority())
+                .forEach(fault -> plan.put(fault, deployments));
         return plan;
     }
 

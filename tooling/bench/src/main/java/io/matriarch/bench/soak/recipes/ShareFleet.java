@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** Instances that share five parts. Every part must be worked on, and in a roll call every instance must have one. */
 final class ShareFleet extends Fleet {
-    private static final List<String> PARTS = List.of("1", "2", "3", "4", "5");
+    static final List<String> PARTS = List.of("1", "2", "3", "4", "5");
 
     ShareFleet(Context context) {
         super(context);

@@ -12,12 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
@@ -56,18 +50,19 @@ final class Trial {
     private final StallClock clock;
     private final ProgressChecker checker;
     private final List<Participant> participants = new ArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final FleetThreads threads;
 
     Trial(ProgressSettings settings, Fault fault, Path directory, StallClock clock) {
         this.settings = settings;
         this.fault = fault;
         this.directory = directory;
         this.clock = clock;
+        this.threads = new FleetThreads(directory);
         this.checker = new ProgressChecker(clock, settings.timeout());
     }
 
     List<CaseResult> run(List<Deployment> deployments, ZnodeChoice choice) throws IOException, InterruptedException {
-        Random random = random(fault);
+        Random random = settings.random(fault, fault);
         try (FaultyEnsemble ensemble = new FaultyEnsemble(settings, fault, directory, random);
                 Operator operator = new Operator(ensemble.connectString(), settings.timeout());
                 PrintWriter log = new PrintWriter(Files.newBufferedWriter(directory.resolve("trial.log")), true)) {
@@ -89,14 +84,9 @@ final class Trial {
                 return results();
             } finally {
                 log.println(Instant.now() + " the trial ends");
-                closeFleets();
+                threads.close(participants.stream().map(each -> each.fleet).toList());
             }
         }
-    }
-
-    /** Derives a random source from the seed, so that a case makes the same choices when it runs alone. */
-    private Random random(Object purpose) {
-        return new Random(new Random(settings.seed() * 31 + (fault + " " + purpose).hashCode()).nextLong());
     }
 
     private void add(Deployment deployment, String servers, Operator operator, PrintWriter log) {
@@ -106,7 +96,7 @@ final class Trial {
                 settings.timeout(),
                 fault == Fault.EMPTY_REJOIN,
                 operator,
-                random(deployment),
+                settings.random(fault, deployment),
                 line -> log.println(Instant.now() + " " + deployment + ": " + line));
         participants.add(new Participant(deployment.recipe().newFleet(context)));
     }
@@ -168,8 +158,7 @@ final class Trial {
         StallClock.Reading start = clock.read();
         while (!participant.znodes.tryToDelete(participant.kind)) {
             if (clock.read().wallSince(start).compareTo(settings.timeout().multipliedBy(2)) > 0) {
-                participant.outcome = new Outcome(
-                        Outcome.Verdict.INCONCLUSIVE, Duration.ZERO, "no such znode lived long enough to be deleted");
+                participant.outcome = Outcome.inconclusive("no such znode lived long enough to be deleted");
                 return;
             }
         }
@@ -193,34 +182,14 @@ final class Trial {
 
     /** Runs a step for all participants that have no outcome yet, each on its own thread. */
     private void inParallel(Step step) throws InterruptedException {
-        List<Callable<Boolean>> tasks = new ArrayList<>();
-        for (Participant participant : participants) {
-            if (participant.outcome == null) {
-                tasks.add(() -> {
-                    try {
-                        step.run(participant);
-                    } catch (KeeperException e) {
-                        participant.outcome = new Outcome(
-                                Outcome.Verdict.INCONCLUSIVE, Duration.ZERO, "the operator's request failed: " + e);
-                    }
-                    return true;
-                });
-            }
-        }
-        for (Future<Boolean> task : threads.invokeAll(tasks)) {
+        threads.forEach(participants, participant -> {
             try {
-                task.get();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the trial in " + directory + " failed", e.getCause());
+                if (participant.outcome == null) {
+                    step.run(participant);
+                }
+            } catch (KeeperException e) {
+                participant.outcome = Outcome.inconclusive("the operator's request failed: " + e);
             }
-        }
-    }
-
-    private void closeFleets() throws InterruptedException {
-        participants.forEach(participant -> threads.execute(participant.fleet::close));
-        threads.shutdown();
-        if (!threads.awaitTermination(2, TimeUnit.MINUTES)) {
-            throw new IllegalStateException("the sessions of the trial in " + directory + " did not close");
-        }
+        });
     }
 }

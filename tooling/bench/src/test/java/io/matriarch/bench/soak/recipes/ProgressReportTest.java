@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressReportTest {
     private static final ProgressSettings SETTINGS =
-            new ProgressSettings(7, Flavor.APACHE, Duration.ofSeconds(6), null, Path.of("unused"));
+            new ProgressSettings(7, Flavor.APACHE, 3, Duration.ofSeconds(6), null, Path.of("unused"));
 
     @ParameterizedTest
     @CsvSource({"WORKS, 0, 2.5", "REPORTS, 0, reports", "INCONCLUSIVE, 3, ?", "VIOLATION, 1, FAILED"})
@@ -42,6 +42,27 @@ class ProgressReportTest {
                 .run(Map.of(Fault.RESTORE, List.of(new Deployment(Recipe.JOB, 1))));
         assertThat(report.text()).contains("not applicable: restore");
         assertThat(report.exitCode()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FREEZE_LEADER, JOB, ZooKeeper", "FREEZE_FOLLOWER, COUNTER, recipes", "EMPTY, CURATOR_LATCH, recipes"})
+    void caseWithoutAnInvariant_isNotRun(Fault fault, Recipe recipe, String reason) throws Exception {
+        ProgressReport report =
+                new ProgressRun(SETTINGS, 1, 1, line -> {}).run(Map.of(fault, List.of(new Deployment(recipe, 1))));
+        assertThat(report.text()).contains("not applicable: " + fault, reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCK, 1", "CURATOR_LATCH, 0"})
+    void lostLeases_areCounted_andFailExceptForCurator(Recipe recipe, int exitCode) {
+        Outcome lost = new Outcome(Outcome.Verdict.VIOLATION, Duration.ZERO, "");
+        List<CaseResult> results = List.of(
+                new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 2), "", lost, new LeaseCount(2, 1, 1)),
+                new CaseResult(Fault.KILL_FOLLOWER, new Deployment(recipe, 5), "", lost, new LeaseCount(5, 3, 2)));
+        ProgressReport report = new ProgressReport(SETTINGS, results, Map.of());
+        assertThat(report.exitCode()).isEqualTo(exitCode);
+        assertThat(report.text()).contains("3/7 (4)", "lost 3 of 7");
+        assertThat(report.text().contains("VIOLATION")).isEqualTo(exitCode == 1);
     }
 
     private static CaseResult result(int instances, Outcome.Verdict verdict, long millis) {

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTier
 class ProgressSampleTest {
     @Test
-    void everyRecipe_worksAgainAfterALongOutageAndAnotherFault(@TempDir Path directory) throws Exception {
+    void everyRecipe_survivesASampleOfTheFaults(@TempDir Path directory) throws Exception {
         Installation.prepare(System.out::println);
         long seed = Long.getLong("matriarch.seed", 1);
         ProgressSettings settings =
-                new ProgressSettings(seed, Flavor.MATRIARCH, Duration.ofSeconds(6), null, directory);
+                new ProgressSettings(seed, Flavor.MATRIARCH, 3, Duration.ofSeconds(6), null, directory);
 
         ProgressReport report = new ProgressRun(settings, 1, 1, System.out::println).run(ProgressRun.samplePlan(seed));
 
