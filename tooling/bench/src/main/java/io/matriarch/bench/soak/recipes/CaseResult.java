@@ -11,6 +11,11 @@ record CaseResult(Fault fault, Deployment deployment, String znode, Outcome outc
         this(fault, deployment, znode, outcome, LeaseCount.NONE);
     }
 
+    /** Returns the result after another attempt. The leases of both count, so that a pass does not hide an earlier loss. */
+    CaseResult followedBy(CaseResult next) {
+        return new CaseResult(fault, deployment, znode, next.outcome, leases.plus(next.leases));
+    }
+
     /** Whether the outcome counts. Curator runs only for comparison. */
     boolean isJudged() {
         return deployment.recipe() != Recipe.CURATOR_LATCH;

@@ -25,7 +25,7 @@ final class MinorityEnsemble implements AutoCloseable {
 
     MinorityEnsemble(ProgressSettings settings, Fault fault, Path directory) {
         this.fault = fault;
-        // The usual tickTime and syncLimit stay. With shorter ones, a victim would close its connections before a lease ends.
+        // The usual tickTime and syncLimit stay. With shorter ones, a victim would drop its clients early.
         this.ensemble = EnsembleProcess.create(FaultyEnsemble.options(settings, directory));
     }
 

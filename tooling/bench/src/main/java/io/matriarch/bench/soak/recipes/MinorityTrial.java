@@ -49,8 +49,7 @@ final class MinorityTrial {
             try (Operator operator = new Operator(ensemble.connectString(), TIMEOUT)) {
                 deployments.forEach(deployment -> add(deployment, ensemble.connectString(), operator, log));
                 threads.forEach(fleets, fleet -> start(fleet, ensemble));
-                // Standbys join, and the fault falls anywhere between two confirmations.
-                clock.sleep(Duration.ofMillis(1000 + random.nextLong(TIMEOUT.toMillis() / 8)));
+                clock.sleep(Duration.ofSeconds(1)); // the standbys join
                 return injectAndCheck(ensemble, log);
             } finally {
                 log.accept("the trial ends");
@@ -91,6 +90,7 @@ final class MinorityTrial {
             Outcome missed = Outcome.inconclusive("the servers changed their roles before the fault");
             return results(deployment -> missed, deployment -> LeaseCount.NONE);
         }
+        awaitShortestLeases();
         List<LossChecker.Hold> holds =
                 fleets.stream().flatMap(fleet -> fleet.holds().stream()).toList();
         LossChecker checker = new LossChecker(clock, TIMEOUT, holds, ensemble.sessionsOnVictims());
@@ -115,6 +115,12 @@ final class MinorityTrial {
                         ? Outcome.inconclusive("a victim was still serving at the end of the fault")
                         : checker.outcome(deployment),
                 checker::count);
+    }
+
+    /** Waits until shortly before the next confirmation. All sessions of a JVM send one at each multiple of an eighth of the timeout. */
+    private void awaitShortestLeases() throws InterruptedException {
+        long leadNanos = Duration.ofMillis(100 + random.nextLong(100)).toNanos();
+        clock.sleep(Duration.ofNanos(Math.floorMod(-System.nanoTime() - leadNanos, TIMEOUT.toNanos() / 8)));
     }
 
     private List<CaseResult> results(Function<Deployment, Outcome> outcomes, Function<Deployment, LeaseCount> counts) {

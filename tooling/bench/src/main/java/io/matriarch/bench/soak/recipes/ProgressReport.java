@@ -42,7 +42,7 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
             appendDeletedKinds(text);
         }
         if (!faults(true).isEmpty()) {
-            text.append("Leases lost/held while a minority failed (and how many were held through a victim):\n\n");
+            text.append("Leases lost/held (held through a victim) while a minority failed, in all attempts:\n\n");
             appendTable(text, faults(true), ProgressReport::lossCell);
             appendLeases(text, "Matriarch's recipes", judged());
             appendLeases(text, "Curator's LeaderLatch, for comparison", resultsOf(Recipe.CURATOR_LATCH));

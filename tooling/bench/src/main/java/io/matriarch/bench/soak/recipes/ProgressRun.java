@@ -108,7 +108,7 @@ final class ProgressRun {
                     if (fault == Fault.DELETE_ZNODE) {
                         results.remove(new Case(key.deployment(), "")); // an attempt that ended before it chose a znode
                     }
-                    results.put(key, result);
+                    results.merge(key, result, CaseResult::followedBy);
                     if (isOpen(key)
                             || (!key.znode().isEmpty()
                                     && nextKind(key.deployment()).isPresent())) {
