@@ -1,19 +1,27 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Schedule;
+import io.matriarch.candidate.internal.job.ZonedTimes;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
 
-/** A {@link Schedule} defined by Spring's six-field {@link CronExpression}. It yields the same times as {@code @Scheduled}. */
+/**
+ * A {@link Schedule} defined by Spring's six-field {@link CronExpression}. It yields the same times as {@code @Scheduled}, except that it
+ * handles daylight saving changes as {@link Schedule#cron} does.
+ */
 public final class CronSchedule implements Schedule {
     private final CronExpression expression;
     private final ZoneId zone;
+    private final ZonedTimes times;
 
     private CronSchedule(CronExpression expression, ZoneId zone) {
         this.expression = expression;
         this.zone = zone;
+        String[] fields = StringUtils.tokenizeToStringArray(expression.toString(), " "); // a macro has been expanded
+        this.times = new ZonedTimes((from, lastDay) -> expression.next(from.minusNanos(1)), fields[1], fields[2], zone);
     }
 
     /**
@@ -29,11 +37,11 @@ public final class CronSchedule implements Schedule {
 
     @Override
     public Instant next(Instant after) {
-        ZonedDateTime next = expression.next(after.atZone(zone));
+        Instant next = times.find(after);
         if (next == null) {
             throw new IllegalArgumentException("The cron expression '" + expression + "' never matches");
         }
-        return next.toInstant();
+        return next;
     }
 
     @Override

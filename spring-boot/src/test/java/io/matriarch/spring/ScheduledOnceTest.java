@@ -192,6 +192,10 @@ class ScheduledOnceTest extends ApplicationFixture {
         "*/10 * * * * *,     2026-01-01T00:00:09.999Z, 2026-01-01T00:00:10Z",
         "0 0 3 * * MON-FRI,  2026-01-02T02:00:00Z,     2026-01-05T02:00:00Z",
         "0 0 0 L * *,        2026-02-01T00:00:00Z,     2026-02-27T23:00:00Z",
+        "0 30 2 * * *,       2026-03-28T12:00:00Z,     2026-03-29T01:00:00Z",
+        "0 30 2 * * *,       2026-03-29T01:00:00Z,     2026-03-30T00:30:00Z",
+        "0 30 2 * * *,       2026-10-25T00:30:00Z,     2026-10-26T01:30:00Z",
+        "@hourly,            2026-10-25T00:00:00Z,     2026-10-25T01:00:00Z",
         "@daily,             2026-07-01T12:00:00Z,     2026-07-01T22:00:00Z"
     })
     void cronSchedule_followsSpringsSyntax(String expression, Instant after, Instant expected) {

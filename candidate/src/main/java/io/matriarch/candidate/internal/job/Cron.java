@@ -1,27 +1,17 @@
 package io.matriarch.candidate.internal.job;
 
 import io.matriarch.candidate.Schedule;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.time.zone.ZoneOffsetTransition;
-import java.time.zone.ZoneRules;
 import java.util.BitSet;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A crontab(5) expression with the timing of cron(8). It is parsed here because the library depends only on ZooKeeper's client. */
 public final class Cron implements Schedule {
-    /** The rarest date, February 29 on a given day of the week, recurs within 40 years. */
-    private static final int SEARCH_YEARS = 41;
-
-    /** cron(8) treats a larger difference between two consecutive minutes as a correction of the clock. */
-    private static final Duration MAX_DAYLIGHT_SAVING_JUMP = Duration.ofHours(3);
-
     private static final Map<String, String> MACROS = Map.of(
             "@yearly", "0 0 1 1 *",
             "@annually", "0 0 1 1 *",
@@ -31,34 +21,30 @@ public final class Cron implements Schedule {
             "@midnight", "0 0 * * *",
             "@hourly", "0 * * * *");
 
-    private final ZoneRules rules;
+    private final ZonedTimes times;
     private final BitSet minutes;
     private final BitSet hours;
     private final BitSet days;
     private final BitSet months;
     private final BitSet weekdays;
 
-    /** Whether neither the minute nor the hour starts with a star. Only such jobs are adjusted for daylight saving changes. */
-    private final boolean isFixedTime;
-
     /** Whether neither day field starts with a star. A date then has to match only one of them. */
     private final boolean isEitherDay;
 
     private Cron(String[] fields, ZoneId zone) {
-        rules = zone.getRules();
         minutes = CronField.MINUTE.parse(fields[0]);
         hours = CronField.HOUR.parse(fields[1]);
         days = CronField.DAY_OF_MONTH.parse(fields[2]);
         months = CronField.MONTH.parse(fields[3]);
         weekdays = CronField.DAY_OF_WEEK.parse(fields[4]);
-        isFixedTime = !fields[0].startsWith("*") && !fields[1].startsWith("*");
         isEitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
+        times = new ZonedTimes(this::firstMatch, fields[0], fields[1], zone);
     }
 
     public static Cron parse(String expression, ZoneId zone) {
         try {
             Cron cron = new Cron(fieldsOf(expression.strip()), zone);
-            if (cron.find(Instant.now()) == null) {
+            if (cron.times.find(Instant.now()) == null) {
                 throw new IllegalArgumentException("it is never due, because no such date and time exists in " + zone);
             }
             return cron;
@@ -83,43 +69,11 @@ public final class Cron implements Schedule {
 
     @Override
     public Instant next(Instant after) {
-        Instant next = find(after);
+        Instant next = times.find(after);
         if (next == null) {
             throw new IllegalStateException("The cron expression is never due after " + after + ".");
         }
         return next;
-    }
-
-    /** Searches the periods between clock changes in order. Within a period, the offset from UTC is constant. */
-    private @Nullable Instant find(Instant after) {
-        ZoneOffset offset = rules.getOffset(after);
-        LocalDateTime from = LocalDateTime.ofInstant(after, offset).plusNanos(1);
-        LocalDate lastDay = from.toLocalDate().plusYears(SEARCH_YEARS);
-        ZoneOffsetTransition start = rules.previousTransition(after.plusNanos(1));
-        ZoneOffsetTransition end = rules.nextTransition(after);
-        while (true) {
-            if (start != null && isAdjustedFor(start) && from.isBefore(start.getDateTimeBefore())) {
-                from = start.getDateTimeBefore(); // The repeated times were due before the clock was set back.
-            }
-            LocalDateTime match = firstMatch(from, lastDay);
-            if (match != null && (end == null || match.isBefore(end.getDateTimeBefore()))) {
-                return match.toInstant(offset);
-            }
-            if (match == null || end == null) {
-                return null;
-            }
-            if (isAdjustedFor(end) && match.isBefore(end.getDateTimeAfter())) {
-                return end.getInstant(); // The clock skips this time.
-            }
-            start = end;
-            end = rules.nextTransition(start.getInstant());
-            offset = start.getOffsetAfter();
-            from = start.getDateTimeAfter();
-        }
-    }
-
-    private boolean isAdjustedFor(ZoneOffsetTransition change) {
-        return isFixedTime && change.getDuration().plusMinutes(1).abs().compareTo(MAX_DAYLIGHT_SAVING_JUMP) <= 0;
     }
 
     /** Returns the first matching local time at or after {@code from}, or null if there is none until {@code lastDay}. */
