@@ -110,6 +110,18 @@
     <micrometer.version>1.16.10</micrometer.version>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.1</spring-boot.current>
+    <!-- The versions that go with those of Spring Boot. -->
+    <spring.former>6.2.19</spring.former>
+    <spring.current>7.1.1</spring.current>
+    <spring-kafka.former>3.3.16</spring-kafka.former>
+    <spring-kafka.current>4.2.1</spring-kafka.current>
+    <spring-amqp.former>3.2.12</spring-amqp.former>
+    <spring-amqp.current>4.2.1</spring-amqp.current>
+    <kafka.former>3.9.2</kafka.former>
+    <kafka.current>4.4.0</kafka.current>
+    <activemq.version>6.1.8</activemq.version>
+    <jakarta-jms.version>3.1.0</jakarta-jms.version>
+    <jakarta-servlet.version>6.1.0</jakarta-servlet.version>
     <shedlock.version>6.10.0</shedlock.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>

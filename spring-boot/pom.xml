@@ -25,6 +25,12 @@
       <version>${spring-boot.former}</version><scope>provided</scope>
     </dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.15.12</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring.former}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${spring.former}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.former}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><version>${spring-amqp.former}</version><scope>provided</scope></dependency>
+    <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>${jakarta-jms.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.former}</version><scope>provided</scope></dependency>
     <!-- HealthIndicator of the former and of the current major version. -->
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
@@ -54,6 +60,10 @@
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-inmemory</artifactId>
       <version>${shedlock.version}</version><scope>test</scope>
     </dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring.former}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.former}</version><scope>test</scope></dependency>
+    <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>${jakarta-servlet.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -74,10 +84,14 @@
             <goals><goal>test</goal></goals>
             <configuration>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
-              <excludedGroups>spring-cloud,shedlock</excludedGroups>
+              <excludedGroups>spring-cloud,shedlock,release</excludedGroups>
               <classpathDependencyExcludes>
                 <exclude>org.springframework:*</exclude>
                 <exclude>org.springframework.boot:*</exclude>
+                <exclude>org.springframework.kafka:*</exclude>
+                <exclude>org.springframework.amqp:*</exclude>
+                <exclude>org.apache.kafka:*</exclude>
+                <exclude>com.rabbitmq:*</exclude>
                 <exclude>io.micrometer:*</exclude>
                 <exclude>ch.qos.logback:*</exclude>
                 <exclude>org.apache.logging.log4j:*</exclude>
@@ -92,6 +106,28 @@
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId>
                   <version>${spring-boot.current}</version>
                 </dependency>
+                <dependency><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring.current}</version></dependency>
+                <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${spring.current}</version></dependency>
+                <dependency>
+                  <groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.current}</version>
+                  <exclusions>
+                    <exclusion><groupId>org.springframework</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                  </exclusions>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><version>${spring-amqp.current}</version>
+                  <exclusions>
+                    <exclusion><groupId>org.springframework</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                  </exclusions>
+                </dependency>
+                <dependency><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring.current}</version></dependency>
+                <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.current}</version></dependency>
               </additionalClasspathDependencies>
               <systemPropertyVariables><expected.spring-boot>${spring-boot.current}</expected.spring-boot></systemPropertyVariables>
             </configuration>
@@ -104,6 +140,15 @@
             <configuration>
               <groups>spring-cloud</groups>
               <excludedGroups combine.self="override"/>
+              <!-- Also shows that the starter works without the messaging libraries. -->
+              <classpathDependencyExcludes combine.children="append">
+                <exclude>org.springframework:spring-jms</exclude>
+                <exclude>org.springframework.kafka:*</exclude>
+                <exclude>org.springframework.amqp:*</exclude>
+                <exclude>org.apache.activemq:*</exclude>
+                <exclude>jakarta.jms:*</exclude>
+                <exclude>jakarta.servlet:*</exclude>
+              </classpathDependencyExcludes>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>
@@ -132,4 +177,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Adds the Kafka broker, and runs the release tier with both versions of Spring Boot. -->
+      <id>release-tier</id>
+      <dependencies>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.former}</version><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>spring-boot-4</id>
+                <phase>${test.phase.second}</phase>
+                <configuration>
+                  <groups>${test.tags.second}</groups>
+                  <excludedGroups>spring-cloud,shedlock</excludedGroups>
+                  <classpathDependencyExcludes combine.children="append">
+                    <exclude>org.scala-lang:*</exclude>
+                    <exclude>commons-logging:*</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies combine.children="append">
+                    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.current}</version></dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,7 +1,9 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Leadership;
+import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One running invocation of an annotated method. Created and ended on the invoking thread. */
@@ -12,6 +14,7 @@ final class Call {
     private final @Nullable Call outer = CURRENT.get();
     private final Leadership leadership;
     private volatile boolean isInterrupted;
+    private volatile boolean isIncomplete;
     private boolean hasEnded;
 
     private Call(Leadership leadership) {
@@ -35,6 +38,42 @@ final class Call {
     /** Whether the end of the leadership has interrupted this call. */
     boolean isInterrupted() {
         return isInterrupted;
+    }
+
+    /** Whether this call, or a call around it, is one of those. */
+    boolean isWithin(Set<Call> calls) {
+        return calls.contains(this) || (outer != null && outer.isWithin(calls));
+    }
+
+    /** Whether a part of this call's work was left out, because its leadership had ended. */
+    boolean isIncomplete() {
+        return isIncomplete;
+    }
+
+    /** Records that a guarded method was not entered during this call. */
+    void noteSkippedWork() {
+        if (hasLostLease()) {
+            isIncomplete = true;
+        }
+        if (outer != null) {
+            outer.noteSkippedWork();
+        }
+    }
+
+    boolean hasLostLease() {
+        return isInterrupted || !leadership.isCurrent();
+    }
+
+    /** Throws if the lease has ended, so that a transaction rolls back. Also interrupts again, which ends the backoff of a retry. */
+    void requireLease(Method method) {
+        if (hasLostLease()) {
+            noteSkippedWork();
+            if (thread.equals(Thread.currentThread())) {
+                isInterrupted = true;
+                thread.interrupt();
+            }
+            throw new NotLeaderException(method, null);
+        }
     }
 
     boolean isExiting() {

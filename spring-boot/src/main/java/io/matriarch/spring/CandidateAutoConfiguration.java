@@ -2,6 +2,7 @@ package io.matriarch.spring;
 
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.ElectionSession;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -10,6 +11,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -21,6 +25,8 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -30,6 +36,8 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)
 public class CandidateAutoConfiguration {
+    private static final String SCOPE_REFRESHED = "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+
     /** For Spring. */
     public CandidateAutoConfiguration() {}
 
@@ -67,6 +75,37 @@ public class CandidateAutoConfiguration {
     }
 
     @Bean
+    Availability candidateAvailability(ConfigurableApplicationContext context) {
+        return new Availability(context, StarterProperties.of(context.getEnvironment()));
+    }
+
+    @Bean
+    ListenerContainers candidateListenerContainers(LeaderOnlyPostProcessor methods) {
+        return methods.containers();
+    }
+
+    /** Matches the event by name, because Spring Cloud is optional. */
+    @Bean
+    @ConditionalOnClass(name = SCOPE_REFRESHED)
+    ApplicationListener<ApplicationEvent> candidateRefreshListener(LeaderOnlyPostProcessor methods) {
+        return event -> {
+            if (event.getClass().getName().equals(SCOPE_REFRESHED)) {
+                methods.recreateScopedJobs();
+            }
+        };
+    }
+
+    /** For the actuator. A fallback, so that injection by type still finds the holder of the {@code @Scheduled} tasks. */
+    @Bean
+    @Fallback
+    ScheduledTaskHolder candidateScheduledTasks(LeaderOnlyPostProcessor methods) {
+        return () -> methods.jobs().all().stream()
+                .flatMap(job -> job.task().stream())
+                .map(JobTask::scheduled)
+                .collect(Collectors.toSet());
+    }
+
+    @Bean
     EventForwarder candidateConnection(ConfigurableApplicationContext context) {
         return new EventForwarder(context);
     }
@@ -74,7 +113,8 @@ public class CandidateAutoConfiguration {
     @Bean(destroyMethod = "")
     @Conditional(HasServers.class)
     @ConditionalOnMissingBean
-    ElectionSession electionSession(CandidateProperties properties, RunningCalls running, Environment environment) {
+    ElectionSession electionSession(CandidateProperties properties, RunningCalls running, Environment environment, ObjectProvider<LoggingSystem> logging) {
+        logging.ifUnique(ClientLogging::applyDefault);
         ElectionSession.Builder builder = ElectionSession.builder(properties.servers())
                 .sessionTimeout(properties.sessionTimeout())
                 .rejoinAfterDataLoss(StarterProperties.of(environment).rejoinAfterDataLoss());
@@ -88,10 +128,12 @@ public class CandidateAutoConfiguration {
             CandidateProperties properties,
             ElectionSession session,
             RunningCalls running,
+            Availability availability,
             EventForwarder events,
             ConfigurableApplicationContext context) {
         ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
-        return new Elections(session, paths, properties.content(), running, events);
+        int priority = StarterProperties.of(context.getEnvironment()).priority();
+        return new Elections(session, paths, properties.content(), priority, running, availability, events);
     }
 
     /** A fallback, so that injection by type prefers a candidacy that the application defines. */
@@ -111,6 +153,7 @@ public class CandidateAutoConfiguration {
             LeaderOnlyPostProcessor methods,
             ObjectProvider<Elections> provider,
             RunningCalls running,
+            Availability availability,
             EventForwarder events) {
         StarterProperties properties = StarterProperties.of(context.getEnvironment());
         Elections elections = properties.hasServers() ? provider.getObject() : null;
@@ -124,7 +167,7 @@ public class CandidateAutoConfiguration {
                     .ifPresent(collision -> collision.reject(paths, methods.electionNames(), storedJobs));
             scan = new RegistrationScan(basic, context.getEnvironment(), elections);
         }
-        Jobs jobs = new Jobs(methods.jobs(), session, paths, running, events);
+        Jobs jobs = new Jobs(methods.jobs(), session, paths, properties.priority(), running, availability, events);
         return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events, scan);
     }
 

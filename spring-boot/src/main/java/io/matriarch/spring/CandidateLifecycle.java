@@ -154,6 +154,9 @@ final class CandidateLifecycle
         Duration timeout = properties.shutdownTimeout();
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         List<Thread> stopping = jobs.stop(timeout);
+        if (elections != null) {
+            elections.stopContainers(deadlineNanos);
+        }
         try {
             if (elections != null && isFinal) {
                 elections.close(deadlineNanos);

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -39,6 +39,9 @@ final class Election {
     private final Listener listener;
     private final @Nullable Candidacy followed;
     private final Candidacy candidacy;
+    private final Availability availability;
+    private final ProblemLog problems;
+    private final List<LeaderContainer> containers = new CopyOnWriteArrayList<>();
     private final LongAdder runCalls = new LongAdder();
     private final LongAdder skippedCalls = new LongAdder();
 
@@ -51,13 +54,15 @@ final class Election {
     /** True from {@code Leading} until the listeners have returned from {@code SteppedDown}. Guarded by {@code this}. */
     private boolean owesSteppedDown;
 
+    /** The leadership that is about to end, and admits no new calls. */
+    private volatile @Nullable Leadership draining;
+
     private volatile boolean hasJoined;
     private volatile boolean isClosed;
     private volatile boolean isConnected;
     private volatile @Nullable Thread listenerThread;
     private volatile boolean isSteppingDown;
     private volatile boolean hasWaited;
-    private String lastProblem = "";
 
     /** Receives the election's events. It does not throw, because many services halt in their uncaught exception handler. */
     interface Listener {
@@ -84,12 +89,15 @@ final class Election {
      * @param followed a candidacy that the application created. Its handover cannot be delayed from here, so the instance that leads it
      *     also joins this election, and calls require both leaderships.
      */
-    Election(CandidacyBuilder builder, RunningCalls running, Listener listener, @Nullable Candidacy followed) {
+    Election(CandidacyBuilder builder, RunningCalls running, Availability availability, ProblemLog problems, Listener listener, @Nullable Candidacy followed) {
         this.running = running;
+        this.availability = availability;
+        this.problems = problems;
         this.listener = listener;
         this.followed = followed;
         this.candidacy = builder.listener(this::handle)
-                .healthy(this::isEligible, CHECK_INTERVAL)
+                .healthy(this::isHealthy, CHECK_INTERVAL)
+                .drain(this::drain)
                 .start();
     }
 
@@ -116,6 +124,42 @@ final class Election {
 
     private boolean isEligible() {
         return hasJoined && (followed == null || followed.leadership().isPresent());
+    }
+
+    /** An unavailable leader stays until it has drained. */
+    private boolean isHealthy() {
+        return isEligible() && (isAvailable() || (candidacy.leadership().isPresent() && !isIdle() && !availability.isOverdue()));
+    }
+
+    /** The application's own candidacy would keep leading, so no other instance could take over its calls. */
+    private boolean isAvailable() {
+        return followed != null || availability.isAvailable();
+    }
+
+    Duration drainTimeout() {
+        return availability.drainTimeout();
+    }
+
+    void addContainer(LeaderContainer container) {
+        containers.add(container);
+    }
+
+    boolean hasStoppedContainers() {
+        return containers.stream().allMatch(LeaderContainer::isStopped);
+    }
+
+    private synchronized boolean isIdle() {
+        return calls.isEmpty() && hasStoppedContainers();
+    }
+
+    /** Admits no new calls under the current leadership, which also stops the listener containers. */
+    void startDrain() {
+        draining = candidacy.leadership().orElse(null);
+    }
+
+    private void drain(Leadership leadership) {
+        draining = leadership;
+        Monitors.poll(() -> isIdle() || !leadership.isCurrent(), System.nanoTime() + drainTimeout().toNanos());
     }
 
     void join() {
@@ -157,7 +201,33 @@ final class Election {
 
     /** Whether {@link #invoke} would run a call now. */
     boolean admitsCalls() {
-        return isEligible() && candidacy.leadership().isPresent();
+        return admission(false) != null;
+    }
+
+    /**
+     * Returns the leadership under which a call would run now, or null.
+     *
+     * @param isInFlight whether the work was accepted earlier, as a received message was. A drain admits such work, and nested calls.
+     */
+    synchronized @Nullable Leadership admission(boolean isInFlight) {
+        Leadership own = candidacy.leadership().orElse(null);
+        if (!hasJoined || own == null) {
+            return null;
+        }
+        Call outer = Call.current();
+        boolean isNew = !isInFlight && (outer == null || !outer.isWithin(calls.keySet()));
+        if (isNew && (own.equals(draining) || !isAvailable())) {
+            return null;
+        }
+        return followed == null ? own : followed.leadership().orElse(null);
+    }
+
+    void countSkippedCall() {
+        skippedCalls.increment();
+        Call outer = Call.current();
+        if (outer != null) {
+            outer.noteSkippedWork();
+        }
     }
 
     /** Waits until all calls have ended and the listeners have handled {@code SteppedDown}; returns false on timeout. */
@@ -177,21 +247,21 @@ final class Election {
         Monitors.awaitUninterruptibly(this, () -> !owesSteppedDown || Call.isExiting(listenerThread), deadlineNanos);
     }
 
-    /** Runs the body if this instance leads; otherwise returns {@link Skipped#CALL}. */
+    /** Runs the body if it has an {@link #admission}; otherwise returns {@link Skipped#CALL}. */
     @Nullable
-    Object invoke(Body body) throws Throwable {
+    Object invoke(boolean isInFlight, Body body) throws Throwable {
         awaitFollowed();
         Call call;
         Leadership own;
         synchronized (this) {
             // Leadership ends before handle() takes this lock, so handle() sees every call that is admitted here.
             own = candidacy.leadership().orElse(null);
-            Optional<Leadership> visible = followed == null ? Optional.ofNullable(own) : followed.leadership();
-            if (!hasJoined || own == null || visible.isEmpty()) {
-                skippedCalls.increment();
+            Leadership visible = admission(isInFlight);
+            if (own == null || visible == null) {
+                countSkippedCall();
                 return Skipped.CALL;
             }
-            call = Call.begin(visible.get());
+            call = Call.begin(visible);
             calls.put(call, own);
             running.started();
         }
@@ -276,7 +346,7 @@ final class Election {
     private synchronized void track(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
-            lastProblem = "";
+            problems.reset();
         } else if (event instanceof CandidacyEvent.Disconnected || event instanceof CandidacyEvent.Closed) {
             isConnected = false;
         } else if (event instanceof CandidacyEvent.Waiting) {
@@ -288,10 +358,8 @@ final class Election {
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             calls.forEach(Election::interruptIfEnded);
             LOG.info("Ended " + down.leadership() + ": " + down.reason());
-        } else if (event instanceof CandidacyEvent.Warning warning
-                && !warning.message().equals(lastProblem)) {
-            lastProblem = warning.message();
-            LOG.warn(lastProblem);
+        } else if (event instanceof CandidacyEvent.Warning warning) {
+            problems.warn(warning.message());
         }
     }
 

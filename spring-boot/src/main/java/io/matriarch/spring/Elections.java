@@ -32,6 +32,9 @@ final class Elections {
     private final ElectionSession session;
     private final ZnodePaths paths;
     private final String content;
+    private final int priority;
+    private final Availability availability;
+    private final ProblemLog problemLog = new ProblemLog();
     private final RunningCalls running;
     private final EventForwarder events;
     private final Map<String, Election> byName = new ConcurrentHashMap<>();
@@ -43,16 +46,18 @@ final class Elections {
     private boolean hasJoined;
     private boolean isClosed;
 
-    Elections(ElectionSession session, ZnodePaths paths, String content, RunningCalls running, EventForwarder events) {
+    Elections(ElectionSession session, ZnodePaths paths, String content, int priority, RunningCalls running, Availability availability, EventForwarder events) {
         this.session = session;
         this.paths = paths;
         this.content = content;
+        this.priority = priority;
+        this.availability = availability;
         this.running = running;
         this.events = events;
     }
 
     synchronized Candidacy provideCandidacy(boolean joinsEarly) {
-        Election election = new Election(builder(paths.application()), running, events, null);
+        Election election = new Election(builder(paths.application()), running, availability, problemLog, events, null);
         provided = election;
         byName.put(DEFAULT, election);
         if (joinsEarly) {
@@ -83,7 +88,7 @@ final class Elections {
                 }
                 byName.put(
                         DEFAULT,
-                        new Election(builder(ZnodePaths.guardOf(own.path())), running, Election.Listener.NONE, own));
+                        new Election(builder(ZnodePaths.guardOf(own.path())), running, availability, problemLog, Election.Listener.NONE, own));
             }
             chosen = byName.get(DEFAULT);
         }
@@ -101,7 +106,7 @@ final class Elections {
             election = byName.values().stream()
                     .filter(other -> other.candidacy().path().equals(path))
                     .findFirst()
-                    .orElseGet(() -> new Election(builder(path), running, Election.Listener.NONE, null));
+                    .orElseGet(() -> new Election(builder(path), running, availability, problemLog, Election.Listener.NONE, null));
             byName.put(name, election);
             if (hasJoined) {
                 election.join();
@@ -111,7 +116,7 @@ final class Elections {
     }
 
     private CandidacyBuilder builder(String path) {
-        return session.candidacy(path).content(content).overrun(leadership -> events.overrun(path, leadership));
+        return session.candidacy(path).content(content).priority(priority).overrun(leadership -> events.overrun(path, leadership));
     }
 
     /** Returns the election with that name; empty while the application is starting. */
@@ -144,6 +149,14 @@ final class Elections {
         hasJoined = !isClosed;
         if (hasJoined) {
             byName.values().forEach(Election::join);
+        }
+    }
+
+    /** Stops the listener containers while the leases last, so that the messages in flight are handled and acknowledged. */
+    void stopContainers(long deadlineNanos) {
+        byName.values().forEach(Election::startDrain);
+        if (Call.current() == null) { // a listener would wait for itself
+            Monitors.poll(() -> byName.values().stream().allMatch(Election::hasStoppedContainers), deadlineNanos);
         }
     }
 

@@ -13,6 +13,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.scheduling.annotation.Async;
 
 /**
  * The first advisor of a guarded bean. Only the caller's thread shows where a call comes from, and with {@code @Async} the
@@ -40,12 +41,24 @@ final class EntryAdvisor extends StaticMethodMatcherPointcutAdvisor {
         proxy.addAdvisor(0, new EntryAdvisor(proxy, type, methods));
     }
 
+    /** Returns the guards of the bean's {@link LeaderOnly} methods. */
+    static Map<Method, GuardedMethod> guardsOf(Object bean) {
+        for (Object layer = bean; layer instanceof Advised proxy; layer = AopProxyUtils.getSingletonTarget(layer)) {
+            for (Advisor advisor : proxy.getAdvisors()) {
+                if (advisor instanceof EntryAdvisor entry) {
+                    return entry.methods;
+                }
+            }
+        }
+        return Map.of();
+    }
+
     @Override
     public boolean matches(Method method, Class<?> targetClass) {
         return methods.containsKey(AopUtils.getMostSpecificMethod(method, type));
     }
 
-    /** Moves the advisor in front of those that were added later. Spring runs this kind of post-processor after all others. */
+    /** Makes this advisor first and each {@link LeaseAdvisor} last. Spring runs this kind of post-processor after all others. */
     static final class PostProcessor implements MergedBeanDefinitionPostProcessor {
         @Override
         public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String name) {}
@@ -58,6 +71,9 @@ final class EntryAdvisor extends StaticMethodMatcherPointcutAdvisor {
                         entry.exposed = bean;
                         proxy.removeAdvisor(entry);
                         proxy.addAdvisor(0, entry);
+                    } else if (advisor instanceof LeaseAdvisor && !proxy.isFrozen()) {
+                        proxy.addAdvisor(advisor); // before the removal, because a job may be running already
+                        proxy.removeAdvisor(advisor);
                     }
                 }
             }

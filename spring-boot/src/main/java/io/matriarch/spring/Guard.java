@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -20,6 +21,7 @@ final class Guard {
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<Elections> elections;
     private final Supplier<RunningCalls> running;
+    private final ListenerContainers containers = new ListenerContainers(this);
     private final Thread startupThread = Thread.currentThread();
     private final Map<String, StartupCalls> startupCalls = new ConcurrentHashMap<>();
     private volatile @Nullable ScheduledTaskRegistrar scheduling;
@@ -35,6 +37,10 @@ final class Guard {
         return beans;
     }
 
+    ListenerContainers containers() {
+        return containers;
+    }
+
     Optional<Election> election(String name) {
         return elections.get().find(name);
     }
@@ -43,7 +49,7 @@ final class Guard {
     @Nullable
     Object invoke(String electionName, Election.Body body) throws Throwable {
         Optional<Election> election = election(electionName);
-        return election.isPresent() ? election.get().invoke(body) : Election.Skipped.CALL;
+        return election.isPresent() ? election.get().invoke(false, body) : Election.Skipped.CALL;
     }
 
     boolean admitsCalls(String electionName) {
@@ -73,8 +79,8 @@ final class Guard {
         return Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "");
     }
 
-    /** Explains a skipped call if the same call is skipped on every instance. */
-    Optional<String> whyNoInstanceRuns(@Nullable Object[] arguments) {
+    /** Explains a skipped call if the leader is unlikely to make the same call. */
+    Optional<String> whyWorkIsLost(@Nullable Object[] arguments) {
         if (election(Elections.DEFAULT)
                 .filter(Election::isPublishingSteppedDown)
                 .isPresent()) {
@@ -87,7 +93,18 @@ final class Guard {
             return Optional.of("during startup, before this instance can lead. The call is not repeated."
                     + " Make it from a runner that is annotated with @LeaderOnly.");
         }
-        return Optional.empty();
+        Call outer = Call.current();
+        if (outer != null) {
+            return outer.hasLostLease()
+                    ? Optional.empty()
+                    : Optional.of("from a job or a method with another election, whose leader can be another instance."
+                            + " Remove @LeaderOnly from the called method.");
+        }
+        return isEvent
+                ? Optional.empty()
+                : Dispatcher.current()
+                        .map(dispatcher -> "while handling a request or message, which counts as handled."
+                                + " Annotate the handler or listener with @LeaderOnly.");
     }
 
     /** Whether a method of that class is on the current thread's stack. */

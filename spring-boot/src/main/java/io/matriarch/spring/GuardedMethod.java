@@ -10,17 +10,19 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 
 /**
  * A {@link LeaderOnly} method of one bean. Decides whether each call runs now, later or not at all.
  *
- * <p>A call passes {@link #enter} on the caller's thread, then advice such as {@code @Async}, and then {@link #invoke}.
+ * <p>A call passes {@link #enter} on the caller's thread, then advice such as {@code @Async}, then {@link #invoke}, then
+ * advice such as {@code @Transactional}, and last {@link #recheck}.
  */
 final class GuardedMethod {
     private static final Log LOG = LogFactory.getLog(GuardedMethod.class);
 
-    /** The attribute of an invocation that holds its {@link Origin} or its {@link StartupCalls.StartupCall}. */
+    /** The attribute of an invocation that holds its {@link Origin}, {@link HandlerCall} or {@link StartupCalls.StartupCall}. */
     private static final String ORIGIN = GuardedMethod.class.getName();
 
     private enum Origin {
@@ -35,6 +37,12 @@ final class GuardedMethod {
     private final Triggers triggers;
     private final Guard guard;
     private final @Nullable MissedTick missedTick;
+    private final boolean isHandler;
+
+    /** The {@link Call} or the {@link Origin#EXEMPT_EVENT} with which the thread has passed {@link #invoke}. */
+    @SuppressWarnings("ThreadLocalUsage") // removed after each call
+    private final ThreadLocal<@Nullable Object> admitted = new ThreadLocal<>();
+
     private final Set<Object> startupSteps = ConcurrentHashMap.newKeySet();
 
     /** Whether the log says that calls are lost, which it does once. */
@@ -49,6 +57,15 @@ final class GuardedMethod {
                 .map(timer -> new MissedTick(method, electionName, guard.resolve(timer.scheduler()), guard))
                 .orElse(null);
         this.hasWarned = !triggers.warnings(electionName).isEmpty();
+        this.isHandler = Dispatcher.isHandler(method);
+    }
+
+    Method method() {
+        return method;
+    }
+
+    String electionName() {
+        return electionName;
     }
 
     /**
@@ -60,6 +77,9 @@ final class GuardedMethod {
     Object enter(ProxyMethodInvocation invocation, Object exposed) throws Throwable {
         Object origin = originOf(invocation, exposed);
         invocation.setUserAttribute(ORIGIN, origin);
+        if (origin instanceof HandlerCall handlerCall) {
+            return handlerCall.enter(invocation::proceed);
+        }
         boolean proceeds = origin instanceof StartupCalls.StartupCall call
                 ? guard.startupCalls(electionName).enter(call)
                 : origin != Origin.TIMER || missedTick == null || missedTick.enter();
@@ -77,6 +97,10 @@ final class GuardedMethod {
         }
         if (missedTick != null && triggers.isTimerCall()) {
             return Origin.TIMER;
+        }
+        Optional<Dispatcher> dispatcher = isHandler || guard.containers().manages(this) ? Dispatcher.current() : Optional.empty();
+        if (dispatcher.isPresent()) {
+            return new HandlerCall(this, dispatcher.get(), guard);
         }
         Object step = triggers.startupStep(event, guard.beans());
         if (step == null || !startupSteps.add(step)) {
@@ -102,19 +126,56 @@ final class GuardedMethod {
         return method.getReturnType() == Optional.class ? Optional.empty() : null;
     }
 
+    /** Runs directly before the method, each time that advice proceeds. */
+    @Nullable
+    Object recheck(MethodInvocation invocation) throws Throwable {
+        Object admission = admitted.get();
+        if (admission instanceof Call call) {
+            call.requireLease(method);
+        }
+        if (admission != null || ((ProxyMethodInvocation) invocation).getUserAttribute(ORIGIN) == Origin.EXEMPT_EVENT) {
+            return invocation.proceed();
+        }
+        // Advice has moved the call to another thread, which must be interrupted and waited for too.
+        Optional<Election> election = guard.election(electionName);
+        Object result = election.isPresent() ? election.get().invoke(true, invocation::proceed) : Election.Skipped.CALL;
+        if (result == Election.Skipped.CALL) {
+            throw new NotLeaderException(method, null);
+        }
+        return result;
+    }
+
+    private @Nullable Object proceed(MethodInvocation invocation, @Nullable Object admission) throws Throwable {
+        Object outer = admitted.get();
+        admitted.set(admission);
+        try {
+            return invocation.proceed();
+        } finally {
+            if (outer == null) {
+                admitted.remove();
+            } else {
+                admitted.set(outer);
+            }
+        }
+    }
+
     private @Nullable Object admit(ProxyMethodInvocation invocation) throws Throwable {
         Object origin = invocation.getUserAttribute(ORIGIN);
         if (origin == Origin.EXEMPT_EVENT) {
-            return invocation.proceed();
+            return proceed(invocation, origin);
+        }
+        Election.Body body = () -> proceed(invocation, Call.current());
+        if (origin instanceof HandlerCall handlerCall) {
+            return handlerCall.invoke(body);
         }
         if (origin instanceof StartupCalls.StartupCall call) {
-            return guard.startupCalls(electionName).invoke(call, invocation::proceed);
+            return guard.startupCalls(electionName).invoke(call, body);
         }
-        Object result = guard.invoke(electionName, invocation::proceed);
+        Object result = guard.invoke(electionName, body);
         if (result == Election.Skipped.CALL && origin == Origin.TIMER && missedTick != null) {
             missedTick.keep(invocation.getProxy());
         } else if (result == Election.Skipped.CALL && origin == Origin.OTHER && !hasWarned) {
-            guard.whyNoInstanceRuns(invocation.getArguments()).ifPresent(reason -> {
+            guard.whyWorkIsLost(invocation.getArguments()).ifPresent(reason -> {
                 hasWarned = true;
                 LOG.warn("Skipped a call of @LeaderOnly method " + AnnotatedMethods.describe(method) + " " + reason);
             });

@@ -1,80 +1,86 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Leadership;
-import io.matriarch.candidate.Schedule;
-import java.lang.reflect.InvocationTargetException;
+import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
-import java.time.DateTimeException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.boot.convert.DurationStyle;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ReflectionUtils;
 
-/** A {@link ScheduledOnce} method of a bean, with its resolved attributes and its run statistics. */
+/** A {@link ScheduledOnce} method of a bean, with its run statistics. A refresh of the bean can change its schedule. */
 final class JobMethod {
-    private final Object bean;
+    private final ConfigurableListableBeanFactory beans;
+    private final String beanName;
     private final Method method;
     private final String name;
-    private final Schedule schedule;
     private final ScheduledOnce annotation;
     private final Runs succeeded = new Runs(new LongAdder(), new LongAdder());
     private final Runs failed = new Runs(new LongAdder(), new LongAdder());
+    private volatile Supplier<Object> bean;
+    private volatile Runnable subscriber = () -> {};
+
+    /** Null while the job is disabled. */
+    private volatile @Nullable JobTask task;
+
+    private volatile @Nullable Call currentRun;
 
     /** The number and total duration of runs on this instance. */
     record Runs(LongAdder count, LongAdder totalNanos) {}
 
-    private JobMethod(Object bean, Method method, String name, Schedule schedule, ScheduledOnce annotation) {
-        this.bean = bean;
+    JobMethod(ConfigurableListableBeanFactory beans, String beanName, Method method, String name, ScheduledOnce annotation) {
+        this.beans = beans;
+        this.beanName = beanName;
         this.method = method;
         this.name = name;
-        this.schedule = schedule;
         this.annotation = annotation;
+        // A scoped proxy creates the bean again after a refresh, and keeps a refresh from destroying it during a run.
+        String exposed = ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
+        this.bean = () -> beans.getBean(exposed);
     }
 
-    /**
-     * Returns the job, or empty if it is disabled.
-     *
-     * @param bean the bean or its proxy, so that advice such as {@code @Transactional} applies
-     * @throws IllegalArgumentException if an attribute is invalid
-     * @throws IllegalStateException if the proxy does not expose the method
-     */
-    static Optional<JobMethod> of(Object bean, Method method, ScheduledOnce annotation, UnaryOperator<String> resolve) {
-        String name = ZnodePaths.checkName(resolve.apply(annotation.name()));
-        String cron = resolve.apply(annotation.cron());
-        String every = resolve.apply(annotation.every());
-        if (cron.isEmpty() == every.isEmpty()) {
-            throw new IllegalArgumentException("set exactly one of 'cron' and 'every'");
-        }
-        if (cron.equals(Scheduled.CRON_DISABLED)) {
-            return Optional.empty();
-        }
-        Schedule schedule = cron.isEmpty()
-                ? Schedule.every(DurationStyle.detectAndParse(every))
-                : CronSchedule.parse(cron, zone(resolve.apply(annotation.zone())));
-        Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
-        ReflectionUtils.makeAccessible(invocable);
-        return Optional.of(new JobMethod(bean, invocable, name, schedule, annotation));
+    boolean isDeclaredBy(String otherBean, Method otherMethod) {
+        return beanName.equals(otherBean) && method.equals(otherMethod);
     }
 
-    private static ZoneId zone(String id) {
-        try {
-            return id.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(id);
-        } catch (DateTimeException e) {
-            throw new IllegalArgumentException("invalid zone '" + id + "': expected an ID such as Europe/Berlin", e);
+    /** Calls this bean or proxy, instead of looking up the bean for each run. */
+    void bindTo(Object singleton) {
+        bean = () -> singleton;
+    }
+
+    void reschedule(JobSchedule schedule) {
+        if (task().filter(old -> old.attributes().equals(schedule)).isEmpty()) {
+            task = new JobTask(method, schedule);
+            subscriber.run();
         }
+    }
+
+    void disable() {
+        task = null;
+        subscriber.run();
+    }
+
+    void onChange(Runnable action) {
+        subscriber = action;
     }
 
     String name() {
         return name;
     }
 
-    Schedule schedule() {
-        return schedule;
+    Optional<JobTask> task() {
+        return Optional.ofNullable(task);
     }
 
     ScheduledOnce annotation() {
@@ -89,19 +95,58 @@ final class JobMethod {
         return failed;
     }
 
-    /** A run that outlasts its leadership counts as failed even if it returns, because it may have been cut short. */
-    void invoke(Instant due, Leadership leadership) throws Exception {
-        long startNanos = System.nanoTime();
-        Runs outcome = failed;
-        try {
-            method.invoke(bean, method.getParameterCount() == 0 ? new Object[0] : new Object[] {due});
-            outcome = leadership.isCurrent() ? succeeded : failed;
-        } catch (InvocationTargetException e) {
-            ReflectionUtils.rethrowException(e.getTargetException());
-        } finally {
-            outcome.totalNanos().add(System.nanoTime() - startNanos);
-            outcome.count().increment();
+    /** Whether a run has called {@code System.exit}, and so never returns. */
+    boolean isExiting() {
+        Call run = currentRun;
+        return run != null && run.isExiting();
+    }
+
+    /** Runs directly before the method, each time that advice proceeds, on any thread. */
+    @Nullable
+    Object recheck(MethodInvocation invocation) throws Throwable {
+        Call run = currentRun;
+        if (run != null) {
+            run.requireLease(method);
         }
+        return invocation.proceed();
+    }
+
+    /** A run that outlasts its leadership counts as failed even if it returns, because it may have been cut short. */
+    void invoke(JobTask started, Instant due, Leadership leadership) throws Exception {
+        synchronized (this) { // after a change of the schedule, a run under the old one may not have returned
+            long startNanos = System.nanoTime();
+            Runs outcome = failed;
+            Call call = Call.begin(leadership);
+            currentRun = call;
+            try {
+                started.track(() -> observe(call, due));
+                outcome = leadership.isCurrent() ? succeeded : failed;
+            } catch (UndeclaredThrowableException e) {
+                ReflectionUtils.rethrowException(e.getUndeclaredThrowable());
+            } finally {
+                currentRun = null;
+                call.end();
+                outcome.totalNanos().add(System.nanoTime() - startNanos);
+                outcome.count().increment();
+            }
+        }
+    }
+
+    /** Calls the method within the observation that a {@code @Scheduled} method has. */
+    private void observe(Call call, Instant due) {
+        Object target = bean.get();
+        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+        ReflectionUtils.makeAccessible(invocable);
+        Object[] arguments = method.getParameterCount() == 0 ? new Object[0] : new Object[] {due};
+        ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(target, method);
+        ObservationRegistry registry = beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP);
+        ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
+                .observation(null, new DefaultScheduledTaskObservationConvention(), () -> context, registry)
+                .observe(() -> {
+                    call.requireLease(method);
+                    ReflectionUtils.invokeMethod(invocable, target, arguments);
+                    context.setComplete(!call.hasLostLease());
+                });
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Starts and stops the {@link ScheduledOnce} methods. */
 final class Jobs {
@@ -23,49 +26,89 @@ final class Jobs {
     /** Time for an interrupted run to return, and for its znode to be deleted. */
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
+    /** A change of the schedule does not interrupt a run. */
+    private static final Duration UNLIMITED = Duration.ofDays(365);
+
     private final Registrations<JobMethod> methods;
     private final @Nullable ElectionSession session;
     private final ZnodePaths paths;
     private final RunningCalls running;
     private final EventForwarder events;
 
-    /** For each started job, the action that stops it within a timeout. */
-    private final Map<JobMethod, Consumer<Duration>> started = new HashMap<>();
+    private final int priority;
+    private final Availability availability;
+    private final Map<JobMethod, Started> started = new HashMap<>();
 
-    private final Map<JobMethod, Call> currentRuns = new ConcurrentHashMap<>();
+    /** The jobs that have stopped taking part, but whose last run may not have returned. */
+    private final Set<Started> retiring = ConcurrentHashMap.newKeySet();
 
     private boolean isActive;
     private @Nullable Thread keepAlive;
+
+    /** A started job, with the action that stops it within a timeout. */
+    private record Started(JobMethod method, JobTask task, Consumer<Duration> stop) {}
 
     /** @param session null to run every job on this instance without coordination */
     Jobs(
             Registrations<JobMethod> methods,
             @Nullable ElectionSession session,
             ZnodePaths paths,
+            int priority,
             RunningCalls running,
+            Availability availability,
             EventForwarder events) {
         this.methods = methods;
         this.session = session;
         this.paths = paths;
         this.running = running;
         this.events = events;
-        methods.subscribe(this::startIfActive);
+        this.priority = priority;
+        this.availability = availability;
+        availability.onChange(this::reconcile);
+        methods.subscribe(method -> {
+            method.onChange(this::reconcile);
+            reconcile();
+        });
     }
 
     synchronized void start() {
         isActive = true;
-        methods.all().forEach(this::startIfActive);
+        reconcile();
     }
 
-    private synchronized void startIfActive(JobMethod method) {
-        if (isActive && !started.containsKey(method)) {
-            started.put(method, session == null ? startUnguarded(method) : startOn(session, method));
+    /** Makes each job take part with its current schedule, unless it is disabled or the application is unavailable. */
+    private synchronized void reconcile() {
+        if (!isActive) {
+            return;
+        }
+        boolean isAvailable = session == null || availability.isAvailable();
+        for (JobMethod method : methods.all()) {
+            JobTask wanted = isAvailable ? method.task().orElse(null) : null;
+            Started old = started.get(method);
+            if (old != null && !old.task().equals(wanted)) {
+                started.remove(method);
+                retire(old, isAvailable ? UNLIMITED : availability.drainTimeout());
+            }
+            if (wanted != null && !started.containsKey(method)) {
+                Consumer<Duration> stop = session == null ? startUnguarded(method, wanted) : startOn(session, method, wanted);
+                started.put(method, new Started(method, wanted, stop));
+            }
             if (keepAlive == null) {
                 keepAlive = new Thread(Jobs::awaitInterrupt, "matriarch-jobs-keep-alive");
                 keepAlive.setDaemon(false);
                 keepAlive.start();
             }
         }
+    }
+
+    private Thread retire(Started job, Duration timeout) {
+        retiring.add(job);
+        Thread thread = RunningCalls.daemon("matriarch-close", () -> {
+            job.stop().accept(timeout);
+            retiring.remove(job);
+        });
+        thread.start();
+        return thread;
     }
 
     /** The library's threads are daemons. As with {@code @Scheduled}, an application that has only jobs must keep running. */
@@ -77,22 +120,21 @@ final class Jobs {
         }
     }
 
-    private Consumer<Duration> startOn(ElectionSession shared, JobMethod method) {
+    private Consumer<Duration> startOn(ElectionSession shared, JobMethod method, JobTask task) {
         String path = paths.job(method.name());
-        ScheduledJob job = shared.job(path, method.schedule())
+        ScheduledJob job = shared.job(path, task.schedule())
+                .priority(priority)
                 .missedRuns(method.annotation().missedRuns())
                 .retryAbandoned(method.annotation().retryAbandoned())
                 .overrun(leadership -> events.overrun(path, leadership))
-                .start((due, leadership) -> run(method, due, leadership));
+                .start((due, leadership) -> run(method, task, due, leadership));
         return job::close;
     }
 
-    private void run(JobMethod method, Instant due, Leadership leadership) throws Exception {
+    private void run(JobMethod method, JobTask task, Instant due, Leadership leadership) throws Exception {
         running.started();
-        Call call = Call.begin(leadership);
-        currentRuns.put(method, call);
         try {
-            method.invoke(due, leadership);
+            method.invoke(task, due, leadership);
         } catch (InterruptedException e) {
             LOG.warn("Job '" + method.name() + "' was interrupted in its run for " + due);
             throw e;
@@ -100,15 +142,13 @@ final class Jobs {
             LOG.error("Job '" + method.name() + "' failed in its run for " + due, e);
             throw e;
         } finally {
-            currentRuns.remove(method, call);
-            call.end();
             running.ended();
         }
     }
 
-    private Consumer<Duration> startUnguarded(JobMethod method) {
+    private Consumer<Duration> startUnguarded(JobMethod method, JobTask task) {
         CountDownLatch stopped = new CountDownLatch(1);
-        Thread thread = RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, stopped));
+        Thread thread = RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, task, stopped));
         thread.start();
         return timeout -> {
             stopped.countDown();
@@ -121,14 +161,14 @@ final class Jobs {
         };
     }
 
-    private void runUnguarded(JobMethod method, CountDownLatch stopped) {
+    private void runUnguarded(JobMethod method, JobTask task, CountDownLatch stopped) {
         Instant due = Instant.MIN;
         while (stopped.getCount() > 0) {
             Instant now = Instant.now();
-            due = method.schedule().next(now.isAfter(due) ? now : due);
+            due = task.schedule().next(now.isAfter(due) ? now : due);
             try {
                 if (!stopped.await(Duration.between(now, due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
-                    run(method, due, Unguarded.LEADERSHIP);
+                    run(method, task, due, Unguarded.LEADERSHIP);
                 }
             } catch (Exception | Error e) {
                 LOG.debug("Continuing with the next scheduled time", e); // run() has logged it
@@ -143,17 +183,13 @@ final class Jobs {
             keepAlive.interrupt();
             keepAlive = null;
         }
-        currentRuns.forEach((method, call) -> {
-            if (call.isExiting()) {
-                started.remove(method); // the run never returns
-            }
-        });
-        List<Thread> threads = started.values().stream()
-                .map(stop -> RunningCalls.daemon("matriarch-close", () -> stop.accept(timeout)))
-                .toList();
+        List<Started> all = new ArrayList<>(retiring);
+        all.addAll(started.values());
         started.clear();
-        threads.forEach(Thread::start);
-        return threads;
+        return all.stream()
+                .filter(job -> !job.method().isExiting())
+                .map(job -> retire(job, timeout))
+                .toList();
     }
 
     static void await(List<Thread> stopping, long deadlineNanos) throws InterruptedException {

@@ -18,6 +18,8 @@ import java.lang.annotation.Target;
  * <p>Two kinds of calls are made later instead of being skipped. A runner or a listener for a startup event runs when this instance first
  * leads. The last skipped call of a {@code fixedDelay} or {@code fixedRate} timer is made when this instance becomes the leader.
  *
+ * <p>The container of a JMS, Kafka or RabbitMQ listener runs only on the leader. A web handler responds with 503 on other instances.
+ *
  * <p>On a class, the annotation applies to every instance method that is not private, except those of {@link Object} and lifecycle
  * callbacks. Listeners in such a class also receive the events that never reach a leader, such as {@code ContextClosedEvent}. The guard
  * never skips {@code SteppedDown} or {@link OverrunEvent}. Every other call of such a listener is guarded.

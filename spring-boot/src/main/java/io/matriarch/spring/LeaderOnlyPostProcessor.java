@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,12 +15,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
@@ -34,6 +40,7 @@ final class LeaderOnlyPostProcessor
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, AnnotatedMethods> byClass = new ConcurrentHashMap<>();
     private final Set<String> processedBeans = ConcurrentHashMap.newKeySet();
+    private final Set<String> scopedJobBeans = ConcurrentHashMap.newKeySet();
     private final Map<String, JobMethod> jobsByName = new ConcurrentHashMap<>();
     private final Registrations<String> electionNames = new Registrations<>();
     private final Registrations<JobMethod> jobs = new Registrations<>();
@@ -58,6 +65,10 @@ final class LeaderOnlyPostProcessor
 
     Registrations<String> electionNames() {
         return electionNames;
+    }
+
+    ListenerContainers containers() {
+        return guard.containers();
     }
 
     Registrations<JobMethod> jobs() {
@@ -92,7 +103,8 @@ final class LeaderOnlyPostProcessor
                     + " every instance, as in a test, set matriarch.candidate.unguarded=true.");
         }
         processedBeans.add(name);
-        Object exposed = methods.guarded().isEmpty() ? bean : guard(bean, methods.guarded());
+        // A scoped job is called through all later advice too, so it needs a proxy for its lease check.
+        Object exposed = methods.guarded().isEmpty() && !ScopedProxyUtils.isScopedTarget(name) ? bean : guard(bean, methods.guarded());
         methods.jobs().forEach((method, annotation) -> addJob(exposed, name, method, annotation));
         return exposed;
     }
@@ -110,10 +122,7 @@ final class LeaderOnlyPostProcessor
             }
             Triggers triggers = new Triggers(type, method);
             for (String problem : triggers.warnings(name)) {
-                String warning = "@LeaderOnly method " + AnnotatedMethods.describe(method) + " " + problem;
-                if (warnings.add(warning)) {
-                    LogFactory.getLog(getClass()).warn(warning);
-                }
+                warnOnce("@LeaderOnly method " + AnnotatedMethods.describe(method) + " " + problem);
             }
             names.add(name);
             GuardedMethod guarded = new GuardedMethod(method, name, triggers, guard);
@@ -122,8 +131,22 @@ final class LeaderOnlyPostProcessor
         });
         Object proxy = new LeaderOnlyAdvisor(type, guards).applyTo(bean, beans.getBeanClassLoader());
         EntryAdvisor.addTo((Advised) proxy, type, entries);
+        entries.forEach((method, guarded) -> addLeaseCheck(proxy, method, guarded::recheck));
         names.forEach(electionNames::add);
         return proxy;
+    }
+
+    private static void addLeaseCheck(Object bean, Method method, MethodInterceptor check) {
+        if (!LeaseAdvisor.addTo(bean, typeOf(bean), method, check)) {
+            throw new IllegalStateException("Cannot guard " + AnnotatedMethods.describe(method)
+                    + ": the advice of a frozen proxy could call it after the lease has ended. Do not freeze the proxy.");
+        }
+    }
+
+    private void warnOnce(String warning) {
+        if (warnings.add(warning)) {
+            LogFactory.getLog(getClass()).warn(warning);
+        }
     }
 
     private String electionName(Method method, LeaderOnly annotation) {
@@ -144,19 +167,44 @@ final class LeaderOnlyPostProcessor
         }
     }
 
+    /** The refresh scope would create a bean only at its next run, which is too late to read a new schedule. */
+    void recreateScopedJobs() {
+        scopedJobBeans.forEach(beans::getBean);
+    }
+
+    /** A bean is initialized again when it is rebound or refreshed. It then updates its job. */
     private void addJob(Object bean, String beanName, Method method, ScheduledOnce annotation) {
         try {
-            if (beans.containsBean(beanName) && !beans.isSingleton(beanName)) {
+            boolean isScoped = beans.containsBean(beanName) && !beans.isSingleton(beanName);
+            if (isScoped && !"refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
                 throw new IllegalArgumentException("bean '" + beanName + "' is not a singleton. Remove its scope.");
             }
-            JobMethod.of(bean, method, annotation, this::resolve).ifPresent(job -> {
-                JobMethod other = jobsByName.putIfAbsent(job.name(), job);
-                if (other != null) {
-                    throw new IllegalArgumentException(
-                            "the name '" + job.name() + "' is also used by " + other + ". Give each job its own name.");
-                }
-                jobs.add(job);
-            });
+            if (isScoped && Modifier.isPrivate(method.getModifiers())) {
+                throw new IllegalArgumentException("a scoped proxy cannot forward a private method. Remove the modifier.");
+            }
+            if (isScoped) {
+                scopedJobBeans.add(beanName);
+            }
+            String name = ZnodePaths.checkName(resolve(annotation.name()));
+            JobSchedule schedule = JobSchedule.of(annotation, this::resolve);
+            jobsByName.values().stream()
+                    .filter(old -> old.isDeclaredBy(beanName, method))
+                    .filter(old -> schedule.isDisabled() || !old.name().equals(name))
+                    .forEach(JobMethod::disable);
+            if (schedule.isDisabled()) {
+                return;
+            }
+            AopUtils.selectInvocableMethod(method, bean.getClass()); // throws if the proxy does not expose the method
+            JobMethod job = jobsByName.computeIfAbsent(name, key -> new JobMethod(beans, beanName, method, name, annotation));
+            if (!job.isDeclaredBy(beanName, method)) {
+                throw new IllegalArgumentException("the name '" + name + "' is also used by " + job + ". Give each job its own name.");
+            }
+            addLeaseCheck(bean, method, job::recheck);
+            if (!isScoped) {
+                job.bindTo(bean);
+            }
+            job.reschedule(schedule);
+            jobs.add(job);
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw AnnotatedMethods.invalid(ScheduledOnce.class, method, e.getMessage(), e);
         }

@@ -6,6 +6,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Runs a method once for each scheduled time, on one of the application's instances. Use it instead of {@code @Scheduled}.
@@ -13,8 +14,8 @@ import java.lang.annotation.Target;
  * <p>The start of each run is recorded in a znode, so a failover or clock skew does not repeat a scheduled time. Runs of one job do not
  * overlap. The thread is interrupted if the instance loses the job's leadership. {@link CurrentLeadership} provides the fencing token.
  *
- * <p>The method belongs to a singleton bean and returns {@code void}. It has no parameter, or one {@link java.time.Instant} that receives
- * the scheduled time. String attributes may contain {@code ${...}} placeholders.
+ * <p>The method belongs to a singleton or refresh-scoped bean and returns {@code void}. It has no parameter, or one
+ * {@link java.time.Instant} that receives the scheduled time. String attributes may contain {@code ${...}} placeholders.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

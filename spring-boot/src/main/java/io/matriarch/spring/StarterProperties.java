@@ -1,5 +1,6 @@
 package io.matriarch.spring;
 
+import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,8 +13,14 @@ record StarterProperties(
         boolean unguarded,
         boolean joinEarly,
         boolean rejoinAfterDataLoss,
+        int priority,
+        @DefaultValue List<Availability.State> stepDownWhen,
         @DefaultValue("20s") Duration shutdownTimeout) {
     StarterProperties {
+        if (priority < 0 || priority > ZnodeNaming.MAX_PRIORITY) {
+            throw new IllegalArgumentException(
+                    "Invalid matriarch.candidate.priority " + priority + ": expected 0 to " + ZnodeNaming.MAX_PRIORITY);
+        }
         if (shutdownTimeout.isNegative() || shutdownTimeout.toDays() > 0) {
             throw new IllegalArgumentException("Invalid matriarch.candidate.shutdown-timeout " + shutdownTimeout
                     + ": expected at least 0s and less than 24h");

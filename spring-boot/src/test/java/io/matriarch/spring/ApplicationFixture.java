@@ -10,20 +10,26 @@ import ch.qos.logback.core.read.ListAppender;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.znode.HandoverRequest;
 import io.matriarch.harness.await.Await;
 import io.matriarch.testkit.TestEnsemble;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +43,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.AsyncConfigurer;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -56,7 +63,13 @@ abstract class ApplicationFixture {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
-    @EnableAutoConfiguration
+    /** A test with a broker configures its own client. */
+    @EnableAutoConfiguration(
+            excludeName = {
+                "org.springframework.boot.autoconfigure.amqp.RabbitAutoConfiguration",
+                "org.springframework.boot.autoconfigure.jms.activemq.ActiveMQAutoConfiguration",
+                "org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration"
+            })
     @EnableScheduling
     static class Application {}
 
@@ -218,6 +231,27 @@ abstract class ApplicationFixture {
                 .start());
         entered.join();
         return rival;
+    }
+
+    /** Asks the leader to step down, as an operator does, and returns when it admits no more calls of {@link Guarded}. */
+    Leadership requestStepDown(ConfigurableApplicationContext leader) throws Exception {
+        Leadership leadership = awaitLeadership(leader.getBean(Candidacy.class));
+        String request = new HandoverRequest(leadership.term(), OptionalLong.empty(), Duration.ZERO).name();
+        closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}))
+                .create(path + "/" + request, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        eventually(() -> assertThat(leader.getBean(Guarded.class).leadership()).isNotEqualTo(Optional.of(leadership)));
+        return leadership;
+    }
+
+    /** Waits until the election has that many candidates, and returns their names. */
+    List<String> awaitCandidates(String election, int count) throws IOException {
+        ZooKeeper client = closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}));
+        return Await.await()
+                .atMost(TIMEOUT)
+                .ignoreException(KeeperException.NoNodeException.class)
+                .until(
+                        () -> client.getChildren(election, false).stream().filter(name -> name.startsWith("_c_")).toList(),
+                        names -> names.size() == count);
     }
 
     /** Asserts that the znode of a leadership exists, after enough round trips for a pending delete to have been applied. */

@@ -1,0 +1,96 @@
+package io.matriarch.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
+
+/** A framework that reports success to a client or broker when a handler method returns. Its calls are refused instead of skipped. */
+enum Dispatcher {
+    JMS("org.springframework.jms.listener."),
+    KAFKA("org.springframework.kafka.listener."),
+    RABBIT("org.springframework.amqp.rabbit.listener."),
+    WEB("org.springframework.web."),
+    OTHER(
+            "org.springframework.integration.",
+            "org.springframework.messaging.simp.",
+            "org.springframework.messaging.handler.invocation.reactive.",
+            "org.springframework.pulsar.",
+            "org.springframework.rabbit.stream.",
+            "org.springframework.amqp.rabbitmq.client.",
+            "org.springframework.graphql.",
+            "org.glassfish.jersey.",
+            "io.awspring.cloud.",
+            "com.sun.jmx.");
+
+    /** Annotations and meta-annotations. The listener annotations of the brokers have {@code @MessageMapping}. */
+    private static final Set<String> HANDLER_ANNOTATIONS = Set.of(
+            "org.springframework.messaging.handler.annotation.MessageMapping",
+            "org.springframework.web.bind.annotation.RequestMapping",
+            "org.springframework.web.service.annotation.HttpExchange",
+            "org.springframework.boot.actuate.endpoint.annotation.ReadOperation",
+            "org.springframework.boot.actuate.endpoint.annotation.WriteOperation",
+            "org.springframework.boot.actuate.endpoint.annotation.DeleteOperation",
+            "org.springframework.jmx.export.annotation.ManagedOperation",
+            "org.springframework.integration.annotation.ServiceActivator",
+            "org.springframework.graphql.data.method.annotation.SchemaMapping",
+            "io.awspring.cloud.sqs.annotation.SqsListener",
+            "jakarta.ws.rs.HttpMethod");
+
+    /** The methods of listener and handler interfaces. */
+    private static final Set<String> HANDLER_METHODS = Set.of("onMessage", "onMessageBatch", "handleMessage", "handleRequest");
+
+    @SuppressWarnings("ImmutableEnumChecker") // from List.of
+    private final List<String> packages;
+
+    Dispatcher(String... packages) {
+        this.packages = List.of(packages);
+    }
+
+    static boolean isHandler(Method method) {
+        MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+        return HANDLER_METHODS.contains(method.getName()) || HANDLER_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
+    }
+
+    /** Returns the innermost dispatcher on the current thread's stack. */
+    static Optional<Dispatcher> current() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.flatMap(frame -> of(frame.getClassName()).stream()).findFirst());
+    }
+
+    private static Optional<Dispatcher> of(String className) {
+        for (Dispatcher dispatcher : values()) {
+            for (String prefix : dispatcher.packages) {
+                if (className.startsWith(prefix)) {
+                    return Optional.of(dispatcher);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether this is a listener container that the starter starts and stops. */
+    boolean isContainer() {
+        return this == JMS || this == KAFKA || this == RABBIT;
+    }
+
+    /** Returns what the handler must throw so that another instance can receive the request or message. */
+    Throwable refusal(NotLeaderException reason) {
+        return switch (this) {
+            case KAFKA -> new KafkaContainer.RecordRefusedError(reason);
+            case RABBIT -> RabbitContainer.requeue(reason);
+            case WEB -> Http.unavailable(reason);
+            case JMS, OTHER -> reason;
+        };
+    }
+
+    /** Separate because spring-web is optional. */
+    private static final class Http {
+        static Throwable unavailable(NotLeaderException reason) {
+            return new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, "This instance is not the leader", reason);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.matriarch.spring;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/** Finds the listener containers of {@link LeaderOnly} methods, and takes them over before Spring starts them. */
+final class ListenerContainers implements SmartLifecycle {
+    /** Limits how long a refused message waits for its container to stop. */
+    private static final Duration STOPPING_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Guard guard;
+    private final Map<GuardedMethod, List<LeaderContainer>> byMethod = new ConcurrentHashMap<>();
+
+    /** Guarded by {@code this}. */
+    private final Set<BrokerContainer> adopted = new HashSet<>();
+
+    private volatile boolean isRunning;
+
+    ListenerContainers(Guard guard) {
+        this.guard = guard;
+    }
+
+    boolean manages(GuardedMethod method) {
+        return byMethod.containsKey(method);
+    }
+
+    /** Takes over the containers that are new. */
+    void adopt() {
+        for (BrokerContainer container : findAll()) {
+            List<GuardedMethod> methods = ListenerMethods.of(container.listener());
+            if (!methods.isEmpty()) {
+                guard.election(methods.get(0).electionName()).ifPresent(election -> takeOver(container, methods, election));
+            }
+        }
+    }
+
+    private synchronized void takeOver(BrokerContainer container, List<GuardedMethod> methods, Election election) {
+        GuardedMethod first = methods.get(0);
+        if (methods.stream().anyMatch(method -> !method.electionName().equals(first.electionName()))) {
+            String problem = "its listener container also has a handler with another election. Use one name for all of them.";
+            throw AnnotatedMethods.invalid(LeaderOnly.class, first.method(), problem, null);
+        }
+        if (!adopted.add(container)) {
+            return;
+        }
+        LeaderContainer managed = new LeaderContainer(container, first.method(), election, () -> findAll().contains(container));
+        methods.forEach(method -> byMethod.computeIfAbsent(method, key -> new CopyOnWriteArrayList<>()).add(managed));
+        managed.takeOver(delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed));
+    }
+
+    private List<BrokerContainer> findAll() {
+        List<BrokerContainer> all = new ArrayList<>();
+        if (isPresent("org.springframework.jms.listener.MessageListenerContainer") && isPresent("jakarta.jms.Session")) {
+            all.addAll(JmsContainer.findAll(guard.beans()));
+        }
+        if (isPresent("org.springframework.kafka.listener.MessageListenerContainer")) {
+            all.addAll(KafkaContainer.findAll(guard.beans()));
+        }
+        if (isPresent("org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer")) {
+            all.addAll(RabbitContainer.findAll(guard.beans()));
+        }
+        return all;
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, ListenerContainers.class.getClassLoader());
+    }
+
+    /** Delays a refusal until the container stops. Otherwise the message would come back at once and use up its delivery attempts. */
+    void awaitStopping(GuardedMethod method) {
+        if (!guard.isClosed()) {
+            adopt();
+        }
+        List<LeaderContainer> containers = byMethod.getOrDefault(method, List.of());
+        Monitors.poll(() -> containers.stream().noneMatch(LeaderContainer::mustStop), System.nanoTime() + STOPPING_TIMEOUT.toNanos());
+    }
+
+    @Override
+    public int getPhase() {
+        return Integer.MIN_VALUE;
+    }
+
+    @Override
+    public void start() {
+        isRunning = true;
+        adopt();
+    }
+
+    /** The containers have stopped with their elections. */
+    @Override
+    public void stop() {
+        isRunning = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return isRunning;
+    }
+}

@@ -1,0 +1,65 @@
+package io.matriarch.spring;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.amqp.ImmediateRequeueAmqpException;
+import org.springframework.amqp.core.AcknowledgeMode;
+import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/** A container of Spring AMQP. */
+record RabbitContainer(AbstractMessageListenerContainer lifecycle) implements BrokerContainer {
+    static List<BrokerContainer> findAll(ListableBeanFactory beans) {
+        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false).values());
+        beans.getBeansOfType(RabbitListenerEndpointRegistry.class, false, false)
+                .values()
+                .forEach(registry -> all.addAll(registry.getListenerContainers()));
+        return all.stream()
+                .filter(AbstractMessageListenerContainer.class::isInstance)
+                .<BrokerContainer>map(one -> new RabbitContainer((AbstractMessageListenerContainer) one))
+                .toList();
+    }
+
+    /** Has no cause, because the container searches the causes for a reason to reject the message. */
+    static Throwable requeue(NotLeaderException reason) {
+        return new ImmediateRequeueAmqpException(String.valueOf(reason.getMessage()));
+    }
+
+    @Override
+    public Dispatcher dispatcher() {
+        return Dispatcher.RABBIT;
+    }
+
+    @Override
+    public @Nullable Object listener() {
+        return lifecycle.getMessageListener();
+    }
+
+    @Override
+    public void configure(MethodInterceptor gate, Duration stopTimeout) {
+        lifecycle.setAutoStartup(false);
+        lifecycle.setForceStop(true);
+        lifecycle.setShutdownTimeout(stopTimeout.toMillis());
+        if (lifecycle.getAcknowledgeMode() == AcknowledgeMode.NONE) {
+            lifecycle.setAcknowledgeMode(AcknowledgeMode.AUTO);
+        }
+        // The gate comes before retry advice, whose recoverer would dead-letter the message. The getter is not public.
+        List<Advice> chain = new ArrayList<>(List.of(gate));
+        if (new DirectFieldAccessor(lifecycle).getPropertyValue("adviceChain") instanceof Advice[] existing) {
+            Collections.addAll(chain, existing);
+        }
+        lifecycle.setAdviceChain(chain.toArray(Advice[]::new));
+    }
+
+    @Override
+    public boolean isConsuming() {
+        return lifecycle.isActive();
+    }
+}

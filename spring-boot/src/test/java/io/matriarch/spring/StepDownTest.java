@@ -1,0 +1,132 @@
+package io.matriarch.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.matriarch.candidate.Candidacy;
+import io.matriarch.junit.VerifyTier;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** Tests that an instance drains and hands over at an operator's request or while it is unavailable, and leads again later. */
+@VerifyTier
+class StepDownTest extends ApplicationFixture {
+    private static final String BOTH = "matriarch.candidate.step-down-when=broken,refusing-traffic";
+
+    static class Job {
+        @Autowired
+        Journal journal;
+
+        @ScheduledOnce(name = "job", every = "50ms")
+        public void run() {
+            journal.add("job");
+            journal.hang();
+        }
+    }
+
+    @Test
+    void operatorsRequest_letsRunningCallsAndTheirNestedCallsFinish() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Guarded.class));
+        Guarded guarded = context.getBean(Guarded.class);
+        Candidacy rival = rival(path);
+        CompletableFuture<Void> call = inThread(() -> guarded.run(() -> {
+            journal.add("started");
+            journal.hang();
+            guarded.run(() -> journal.add("nested"));
+        }));
+        journal.await("started");
+        assertStillHeld(requestStepDown(context));
+        journal.release();
+        call.join();
+        journal.await("rival leads");
+        assertThat(journal.entries()).containsExactly("started", "nested", "rival leads");
+        rival.close();
+        eventually(() -> assertThat(guarded.leadership()).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void drain_endsAtTheShutdownTimeout(boolean isRequested) throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
+        CompletableFuture<Void> unused = hangIn(context);
+        if (isRequested) {
+            requestStepDown(context);
+        } else {
+            AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+        }
+        journal.await("interrupted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void unavailableInstance_drains_leaves_andRejoins(boolean isBroken) throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Guarded.class, Job.class).properties(BOTH));
+        CompletableFuture<Void> call = hangIn(context);
+        journal.await("job");
+        AvailabilityChangeEvent.publish(context, isBroken ? LivenessState.BROKEN : ReadinessState.REFUSING_TRAFFIC);
+        assertThat(context.getBean(Guarded.class).leadership()).isEmpty();
+        assertStillHeld(awaitLeadership(context.getBean(Candidacy.class)));
+        journal.release();
+        call.join();
+        awaitCandidates(path, 0);
+        awaitCandidates(path + "-jobs/job/instances", 0);
+        assertThat(journal.entries()).doesNotContain("interrupted");
+        journal.add("recovered");
+        AvailabilityChangeEvent.publish(context, isBroken ? LivenessState.CORRECT : ReadinessState.ACCEPTING_TRAFFIC);
+        eventually(() -> assertThat(context.getBean(Guarded.class).leadership()).isPresent());
+        eventually(() -> assertThat(journal.entries()).containsSubsequence("recovered", "job"));
+    }
+
+    @Test
+    void availability_isIgnoredByDefault() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Guarded.class));
+        AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+        AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+        assertThat(context.getBean(Guarded.class).leadership()).isPresent();
+    }
+
+    static class WaitingRunner {
+        @Bean
+        CommandLineRunner runner(ApplicationContext context, Candidacy candidacy, Guarded guarded) {
+            return arguments -> {
+                AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+                awaitLeadership(candidacy);
+                assertThat(guarded.leadership()).isPresent();
+            };
+        }
+    }
+
+    @Test
+    void refusingTraffic_isIgnoredDuringStartup() {
+        run(application(WaitingRunner.class, Guarded.class).properties(BOTH));
+    }
+
+    @Test
+    void priority_appliesToElectionsAndJobs() throws Exception {
+        Candidacy leader = rival(path);
+        awaitLeadership(leader);
+        rival(path);
+        ConfigurableApplicationContext context = run(application(Job.class).properties("matriarch.candidate.priority=4711"));
+        awaitCandidates(path, 3);
+        assertThat(awaitCandidates(path + "-jobs/job/instances", 1).get(0)).contains("4711");
+        leader.close();
+        awaitLeadership(context.getBean(Candidacy.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"priority, 10000", "priority, -1", "step-down-when, tired"})
+    void invalidValue_failsStartup(String key, String value) {
+        assertThat(startupFailure(application().properties("matriarch.candidate." + key + "=" + value))).contains(key, value);
+    }
+}
