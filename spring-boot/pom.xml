@@ -91,6 +91,9 @@
                 <exclude>org.springframework.kafka:*</exclude>
                 <exclude>org.springframework.amqp:*</exclude>
                 <exclude>org.apache.kafka:*</exclude>
+                <exclude>com.github.luben:*</exclude>
+                <exclude>org.xerial.snappy:*</exclude>
+                <exclude>at.yawk.lz4:*</exclude>
                 <exclude>com.rabbitmq:*</exclude>
                 <exclude>io.micrometer:*</exclude>
                 <exclude>ch.qos.logback:*</exclude>
@@ -140,15 +143,6 @@
             <configuration>
               <groups>spring-cloud</groups>
               <excludedGroups combine.self="override"/>
-              <!-- Also shows that the starter works without the messaging libraries. -->
-              <classpathDependencyExcludes combine.children="append">
-                <exclude>org.springframework:spring-jms</exclude>
-                <exclude>org.springframework.kafka:*</exclude>
-                <exclude>org.springframework.amqp:*</exclude>
-                <exclude>org.apache.activemq:*</exclude>
-                <exclude>jakarta.jms:*</exclude>
-                <exclude>jakarta.servlet:*</exclude>
-              </classpathDependencyExcludes>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>

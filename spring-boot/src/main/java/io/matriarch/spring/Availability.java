@@ -52,7 +52,8 @@ final class Availability implements ApplicationListener<AvailabilityChangeEvent<
 
     /** Whether the application has been unavailable for longer than {@link #drainTimeout}. */
     synchronized boolean isOverdue() {
-        return !isAvailable() && System.nanoTime() - changedNanos > drainTimeout().toNanos();
+        return !isAvailable()
+                && System.nanoTime() - changedNanos > drainTimeout().toNanos();
     }
 
     void onChange(Runnable subscriber) {
@@ -69,7 +70,8 @@ final class Availability implements ApplicationListener<AvailabilityChangeEvent<
     public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
         boolean isOfChild = event.getSource() instanceof ApplicationContext source && !source.equals(context);
         if (!isOfChild && update(event.getState())) {
-            LOG.info((isAvailable() ? "Rejoining" : "Leaving") + " the elections: the application is " + event.getState());
+            LOG.info((isAvailable() ? "Rejoining" : "Leaving") + " the elections: the application is "
+                    + event.getState());
             subscribers.forEach(Runnable::run);
         }
     }

@@ -36,7 +36,8 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)
 public class CandidateAutoConfiguration {
-    private static final String SCOPE_REFRESHED = "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+    private static final String SCOPE_REFRESHED =
+            "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
 
     /** For Spring. */
     public CandidateAutoConfiguration() {}
@@ -113,7 +114,11 @@ public class CandidateAutoConfiguration {
     @Bean(destroyMethod = "")
     @Conditional(HasServers.class)
     @ConditionalOnMissingBean
-    ElectionSession electionSession(CandidateProperties properties, RunningCalls running, Environment environment, ObjectProvider<LoggingSystem> logging) {
+    ElectionSession electionSession(
+            CandidateProperties properties,
+            RunningCalls running,
+            Environment environment,
+            ObjectProvider<LoggingSystem> logging) {
         logging.ifUnique(ClientLogging::applyDefault);
         ElectionSession.Builder builder = ElectionSession.builder(properties.servers())
                 .sessionTimeout(properties.sessionTimeout())

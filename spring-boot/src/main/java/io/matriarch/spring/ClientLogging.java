@@ -16,7 +16,8 @@ final class ClientLogging {
     /** Keeps any level that the application has set for the client's loggers, in a property or in a logging configuration file. */
     static void applyDefault(LoggingSystem logging) {
         try {
-            boolean isConfigured = Stream.of(CLIENT, "org.apache", "org").anyMatch(name -> levelOf(logging, name) != null);
+            boolean isConfigured =
+                    Stream.of(CLIENT, "org.apache", "org").anyMatch(name -> levelOf(logging, name) != null);
             LogLevel root = levelOf(logging, LoggingSystem.ROOT_LOGGER_NAME);
             if (!isConfigured && (root == LogLevel.INFO || root == LogLevel.WARN)) {
                 logging.setLogLevel(CLIENT, LogLevel.ERROR);

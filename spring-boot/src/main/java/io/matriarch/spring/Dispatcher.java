@@ -41,7 +41,8 @@ enum Dispatcher {
             "jakarta.ws.rs.HttpMethod");
 
     /** The methods of listener and handler interfaces. */
-    private static final Set<String> HANDLER_METHODS = Set.of("onMessage", "onMessageBatch", "handleMessage", "handleRequest");
+    private static final Set<String> HANDLER_METHODS =
+            Set.of("onMessage", "onMessageBatch", "handleMessage", "handleRequest");
 
     @SuppressWarnings("ImmutableEnumChecker") // from List.of
     private final List<String> packages;
@@ -52,13 +53,14 @@ enum Dispatcher {
 
     static boolean isHandler(Method method) {
         MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-        return HANDLER_METHODS.contains(method.getName()) || HANDLER_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
+        return HANDLER_METHODS.contains(method.getName())
+                || HANDLER_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
     }
 
     /** Returns the innermost dispatcher on the current thread's stack. */
     static Optional<Dispatcher> current() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.flatMap(frame -> of(frame.getClassName()).stream()).findFirst());
+        return StackWalker.getInstance().walk(frames -> frames.flatMap(frame -> of(frame.getClassName()).stream())
+                .findFirst());
     }
 
     private static Optional<Dispatcher> of(String className) {
@@ -90,7 +92,8 @@ enum Dispatcher {
     /** Separate because spring-web is optional. */
     private static final class Http {
         static Throwable unavailable(NotLeaderException reason) {
-            return new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, "This instance is not the leader", reason);
+            return new ResponseStatusException(
+                    HttpStatus.SERVICE_UNAVAILABLE, "This instance is not the leader", reason);
         }
     }
 }

@@ -89,7 +89,13 @@ final class Election {
      * @param followed a candidacy that the application created. Its handover cannot be delayed from here, so the instance that leads it
      *     also joins this election, and calls require both leaderships.
      */
-    Election(CandidacyBuilder builder, RunningCalls running, Availability availability, ProblemLog problems, Listener listener, @Nullable Candidacy followed) {
+    Election(
+            CandidacyBuilder builder,
+            RunningCalls running,
+            Availability availability,
+            ProblemLog problems,
+            Listener listener,
+            @Nullable Candidacy followed) {
         this.running = running;
         this.availability = availability;
         this.problems = problems;
@@ -128,7 +134,8 @@ final class Election {
 
     /** An unavailable leader stays until it has drained. */
     private boolean isHealthy() {
-        return isEligible() && (isAvailable() || (candidacy.leadership().isPresent() && !isIdle() && !availability.isOverdue()));
+        return isEligible()
+                && (isAvailable() || (candidacy.leadership().isPresent() && !isIdle() && !availability.isOverdue()));
     }
 
     /** The application's own candidacy would keep leading, so no other instance could take over its calls. */
@@ -148,6 +155,11 @@ final class Election {
         return containers.stream().allMatch(LeaderContainer::isStopped);
     }
 
+    /** Whether a call is inside {@code System.exit}. If it is a listener, its container cannot stop. */
+    synchronized boolean isExiting() {
+        return calls.keySet().stream().anyMatch(Call::isExiting);
+    }
+
     private synchronized boolean isIdle() {
         return calls.isEmpty() && hasStoppedContainers();
     }
@@ -159,7 +171,9 @@ final class Election {
 
     private void drain(Leadership leadership) {
         draining = leadership;
-        Monitors.poll(() -> isIdle() || !leadership.isCurrent(), System.nanoTime() + drainTimeout().toNanos());
+        Monitors.poll(
+                () -> isIdle() || !leadership.isCurrent(),
+                System.nanoTime() + drainTimeout().toNanos());
     }
 
     void join() {

@@ -46,7 +46,14 @@ final class Elections {
     private boolean hasJoined;
     private boolean isClosed;
 
-    Elections(ElectionSession session, ZnodePaths paths, String content, int priority, RunningCalls running, Availability availability, EventForwarder events) {
+    Elections(
+            ElectionSession session,
+            ZnodePaths paths,
+            String content,
+            int priority,
+            RunningCalls running,
+            Availability availability,
+            EventForwarder events) {
         this.session = session;
         this.paths = paths;
         this.content = content;
@@ -88,7 +95,13 @@ final class Elections {
                 }
                 byName.put(
                         DEFAULT,
-                        new Election(builder(ZnodePaths.guardOf(own.path())), running, availability, problemLog, Election.Listener.NONE, own));
+                        new Election(
+                                builder(ZnodePaths.guardOf(own.path())),
+                                running,
+                                availability,
+                                problemLog,
+                                Election.Listener.NONE,
+                                own));
             }
             chosen = byName.get(DEFAULT);
         }
@@ -106,7 +119,8 @@ final class Elections {
             election = byName.values().stream()
                     .filter(other -> other.candidacy().path().equals(path))
                     .findFirst()
-                    .orElseGet(() -> new Election(builder(path), running, availability, problemLog, Election.Listener.NONE, null));
+                    .orElseGet(() -> new Election(
+                            builder(path), running, availability, problemLog, Election.Listener.NONE, null));
             byName.put(name, election);
             if (hasJoined) {
                 election.join();
@@ -116,7 +130,10 @@ final class Elections {
     }
 
     private CandidacyBuilder builder(String path) {
-        return session.candidacy(path).content(content).priority(priority).overrun(leadership -> events.overrun(path, leadership));
+        return session.candidacy(path)
+                .content(content)
+                .priority(priority)
+                .overrun(leadership -> events.overrun(path, leadership));
     }
 
     /** Returns the election with that name; empty while the application is starting. */
@@ -156,7 +173,9 @@ final class Elections {
     void stopContainers(long deadlineNanos) {
         byName.values().forEach(Election::startDrain);
         if (Call.current() == null) { // a listener would wait for itself
-            Monitors.poll(() -> byName.values().stream().allMatch(Election::hasStoppedContainers), deadlineNanos);
+            Monitors.poll(
+                    () -> byName.values().stream().allMatch(one -> one.hasStoppedContainers() || one.isExiting()),
+                    deadlineNanos);
         }
     }
 

@@ -98,7 +98,8 @@ final class GuardedMethod {
         if (missedTick != null && triggers.isTimerCall()) {
             return Origin.TIMER;
         }
-        Optional<Dispatcher> dispatcher = isHandler || guard.containers().manages(this) ? Dispatcher.current() : Optional.empty();
+        Optional<Dispatcher> dispatcher =
+                isHandler || guard.containers().manages(this) ? Dispatcher.current() : Optional.empty();
         if (dispatcher.isPresent()) {
             return new HandlerCall(this, dispatcher.get(), guard);
         }

@@ -16,7 +16,8 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 /** A container of Spring JMS. An exception from its listener rolls back or recovers the session. */
 record JmsContainer(AbstractMessageListenerContainer lifecycle) implements BrokerContainer {
     static List<BrokerContainer> findAll(ListableBeanFactory beans) {
-        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false).values());
+        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
+                .values());
         beans.getBeansOfType(JmsListenerEndpointRegistry.class, false, false)
                 .values()
                 .forEach(registry -> all.addAll(registry.getListenerContainers()));
@@ -40,8 +41,10 @@ record JmsContainer(AbstractMessageListenerContainer lifecycle) implements Broke
     public void configure(MethodInterceptor gate, Duration stopTimeout) {
         lifecycle.setAutoStartup(false);
         int mode = lifecycle.getSessionAcknowledgeMode();
-        if (!lifecycle.isSessionTransacted() && (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE)) {
-            lifecycle.setSessionAcknowledgeMode(Session.CLIENT_ACKNOWLEDGE); // the others acknowledge before the listener runs
+        if (!lifecycle.isSessionTransacted()
+                && (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE)) {
+            lifecycle.setSessionAcknowledgeMode(
+                    Session.CLIENT_ACKNOWLEDGE); // the others acknowledge before the listener runs
         }
     }
 
@@ -64,7 +67,8 @@ record JmsContainer(AbstractMessageListenerContainer lifecycle) implements Broke
         } finally {
             lifecycle.shutdown();
             if (lifecycle instanceof SimpleMessageListenerContainer) {
-                new DirectFieldAccessor(lifecycle).setPropertyValue("consumers", null); // or it would reuse the closed ones
+                new DirectFieldAccessor(lifecycle)
+                        .setPropertyValue("consumers", null); // or it would reuse the closed ones
             }
         }
     }

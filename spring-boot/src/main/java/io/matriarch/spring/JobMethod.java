@@ -39,14 +39,20 @@ final class JobMethod {
     /** The number and total duration of runs on this instance. */
     record Runs(LongAdder count, LongAdder totalNanos) {}
 
-    JobMethod(ConfigurableListableBeanFactory beans, String beanName, Method method, String name, ScheduledOnce annotation) {
+    JobMethod(
+            ConfigurableListableBeanFactory beans,
+            String beanName,
+            Method method,
+            String name,
+            ScheduledOnce annotation) {
         this.beans = beans;
         this.beanName = beanName;
         this.method = method;
         this.name = name;
         this.annotation = annotation;
         // A scoped proxy creates the bean again after a refresh, and keeps a refresh from destroying it during a run.
-        String exposed = ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
+        String exposed =
+                ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
         this.bean = () -> beans.getBean(exposed);
     }
 
@@ -139,7 +145,8 @@ final class JobMethod {
         ReflectionUtils.makeAccessible(invocable);
         Object[] arguments = method.getParameterCount() == 0 ? new Object[0] : new Object[] {due};
         ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(target, method);
-        ObservationRegistry registry = beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP);
+        ObservationRegistry registry =
+                beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP);
         ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
                 .observation(null, new DefaultScheduledTaskObservationConvention(), () -> context, registry)
                 .observe(() -> {

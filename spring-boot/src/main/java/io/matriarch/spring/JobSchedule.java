@@ -19,7 +19,8 @@ record JobSchedule(String cron, String zone, String every) {
     static JobSchedule of(ScheduledOnce annotation, UnaryOperator<String> resolve) {
         String cron = resolve.apply(annotation.cron());
         boolean hasZone = !cron.isEmpty() && !cron.equals(Scheduled.CRON_DISABLED);
-        return new JobSchedule(cron, hasZone ? resolve.apply(annotation.zone()) : "", resolve.apply(annotation.every()));
+        return new JobSchedule(
+                cron, hasZone ? resolve.apply(annotation.zone()) : "", resolve.apply(annotation.every()));
     }
 
     boolean isDisabled() {

@@ -64,7 +64,8 @@ final class JobTask {
         public void run() {
             Runnable run = RUN.get();
             if (run == null) {
-                throw new IllegalStateException("Cannot run the task " + this + " directly: only its job starts a @ScheduledOnce method");
+                throw new IllegalStateException(
+                        "Cannot run the task " + this + " directly: only its job starts a @ScheduledOnce method");
             }
             run.run();
         }

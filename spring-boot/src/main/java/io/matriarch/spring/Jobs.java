@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Starts and stops the {@link ScheduledOnce} methods. */
@@ -90,7 +91,8 @@ final class Jobs {
                 retire(old, isAvailable ? UNLIMITED : availability.drainTimeout());
             }
             if (wanted != null && !started.containsKey(method)) {
-                Consumer<Duration> stop = session == null ? startUnguarded(method, wanted) : startOn(session, method, wanted);
+                Consumer<Duration> stop =
+                        session == null ? startUnguarded(method, wanted) : startOn(session, method, wanted);
                 started.put(method, new Started(method, wanted, stop));
             }
             if (keepAlive == null) {
@@ -139,6 +141,11 @@ final class Jobs {
             LOG.warn("Job '" + method.name() + "' was interrupted in its run for " + due);
             throw e;
         } catch (Exception | Error e) {
+            if (NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException interrupt
+                    && !leadership.isCurrent()) {
+                LOG.warn("Job '" + method.name() + "' was interrupted in its run for " + due + ": " + e);
+                throw interrupt; // unwrapped, so that the library logs no stack trace either
+            }
             LOG.error("Job '" + method.name() + "' failed in its run for " + due, e);
             throw e;
         } finally {
@@ -148,7 +155,8 @@ final class Jobs {
 
     private Consumer<Duration> startUnguarded(JobMethod method, JobTask task) {
         CountDownLatch stopped = new CountDownLatch(1);
-        Thread thread = RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, task, stopped));
+        Thread thread =
+                RunningCalls.daemon("matriarch-job-" + method.name(), () -> runUnguarded(method, task, stopped));
         thread.start();
         return timeout -> {
             stopped.countDown();

@@ -23,7 +23,8 @@ record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implemen
     }
 
     static List<BrokerContainer> findAll(ListableBeanFactory beans) {
-        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false).values());
+        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
+                .values());
         beans.getBeansOfType(KafkaListenerEndpointRegistry.class, false, false)
                 .values()
                 .forEach(registry -> all.addAll(registry.getListenerContainers()));
@@ -49,7 +50,8 @@ record KafkaContainer(AbstractMessageListenerContainer<?, ?> lifecycle) implemen
         ContainerProperties properties = lifecycle.getContainerProperties();
         properties.setStopImmediate(true);
         properties.setShutdownTimeout(Math.max(properties.getShutdownTimeout(), stopTimeout.toMillis()));
-        Properties consumer = (Properties) properties.getKafkaConsumerProperties().clone(); // shared with the factory
+        Properties consumer =
+                (Properties) properties.getKafkaConsumerProperties().clone(); // shared with the factory
         consumer.setProperty("enable.auto.commit", "false");
         properties.setKafkaConsumerProperties(consumer);
     }

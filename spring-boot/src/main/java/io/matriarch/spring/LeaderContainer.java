@@ -66,7 +66,10 @@ final class LeaderContainer {
                 LockSupport.parkNanos(RunningCalls.POLL_INTERVAL.toNanos());
             } catch (RuntimeException e) {
                 served = null;
-                LOG.error("Cannot start or stop the listener container of " + AnnotatedMethods.describe(method) + "; retrying", e);
+                LOG.error(
+                        "Cannot start or stop the listener container of " + AnnotatedMethods.describe(method)
+                                + "; retrying",
+                        e);
                 Monitors.poll(election::isClosed, System.nanoTime() + RETRY_INTERVAL.toNanos());
             }
         }

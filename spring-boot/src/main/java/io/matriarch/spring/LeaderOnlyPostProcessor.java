@@ -104,7 +104,9 @@ final class LeaderOnlyPostProcessor
         }
         processedBeans.add(name);
         // A scoped job is called through all later advice too, so it needs a proxy for its lease check.
-        Object exposed = methods.guarded().isEmpty() && !ScopedProxyUtils.isScopedTarget(name) ? bean : guard(bean, methods.guarded());
+        Object exposed = methods.guarded().isEmpty() && !ScopedProxyUtils.isScopedTarget(name)
+                ? bean
+                : guard(bean, methods.guarded());
         methods.jobs().forEach((method, annotation) -> addJob(exposed, name, method, annotation));
         return exposed;
     }
@@ -138,8 +140,9 @@ final class LeaderOnlyPostProcessor
 
     private static void addLeaseCheck(Object bean, Method method, MethodInterceptor check) {
         if (!LeaseAdvisor.addTo(bean, typeOf(bean), method, check)) {
-            throw new IllegalStateException("Cannot guard " + AnnotatedMethods.describe(method)
-                    + ": the advice of a frozen proxy could call it after the lease has ended. Do not freeze the proxy.");
+            throw new IllegalStateException(
+                    "Cannot guard " + AnnotatedMethods.describe(method)
+                            + ": the advice of a frozen proxy could call it after the lease has ended. Do not freeze the proxy.");
         }
     }
 
@@ -176,11 +179,13 @@ final class LeaderOnlyPostProcessor
     private void addJob(Object bean, String beanName, Method method, ScheduledOnce annotation) {
         try {
             boolean isScoped = beans.containsBean(beanName) && !beans.isSingleton(beanName);
-            if (isScoped && !"refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
+            if (isScoped
+                    && !"refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
                 throw new IllegalArgumentException("bean '" + beanName + "' is not a singleton. Remove its scope.");
             }
             if (isScoped && Modifier.isPrivate(method.getModifiers())) {
-                throw new IllegalArgumentException("a scoped proxy cannot forward a private method. Remove the modifier.");
+                throw new IllegalArgumentException(
+                        "a scoped proxy cannot forward a private method. Remove the modifier.");
             }
             if (isScoped) {
                 scopedJobBeans.add(beanName);
@@ -195,9 +200,11 @@ final class LeaderOnlyPostProcessor
                 return;
             }
             AopUtils.selectInvocableMethod(method, bean.getClass()); // throws if the proxy does not expose the method
-            JobMethod job = jobsByName.computeIfAbsent(name, key -> new JobMethod(beans, beanName, method, name, annotation));
+            JobMethod job =
+                    jobsByName.computeIfAbsent(name, key -> new JobMethod(beans, beanName, method, name, annotation));
             if (!job.isDeclaredBy(beanName, method)) {
-                throw new IllegalArgumentException("the name '" + name + "' is also used by " + job + ". Give each job its own name.");
+                throw new IllegalArgumentException(
+                        "the name '" + name + "' is also used by " + job + ". Give each job its own name.");
             }
             addLeaseCheck(bean, method, job::recheck);
             if (!isScoped) {

@@ -37,7 +37,8 @@ final class ListenerContainers implements SmartLifecycle {
         for (BrokerContainer container : findAll()) {
             List<GuardedMethod> methods = ListenerMethods.of(container.listener());
             if (!methods.isEmpty()) {
-                guard.election(methods.get(0).electionName()).ifPresent(election -> takeOver(container, methods, election));
+                guard.election(methods.get(0).electionName())
+                        .ifPresent(election -> takeOver(container, methods, election));
             }
         }
     }
@@ -45,20 +46,24 @@ final class ListenerContainers implements SmartLifecycle {
     private synchronized void takeOver(BrokerContainer container, List<GuardedMethod> methods, Election election) {
         GuardedMethod first = methods.get(0);
         if (methods.stream().anyMatch(method -> !method.electionName().equals(first.electionName()))) {
-            String problem = "its listener container also has a handler with another election. Use one name for all of them.";
+            String problem =
+                    "its listener container also has a handler with another election. Use one name for all of them.";
             throw AnnotatedMethods.invalid(LeaderOnly.class, first.method(), problem, null);
         }
         if (!adopted.add(container)) {
             return;
         }
-        LeaderContainer managed = new LeaderContainer(container, first.method(), election, () -> findAll().contains(container));
-        methods.forEach(method -> byMethod.computeIfAbsent(method, key -> new CopyOnWriteArrayList<>()).add(managed));
+        LeaderContainer managed = new LeaderContainer(
+                container, first.method(), election, () -> findAll().contains(container));
+        methods.forEach(method -> byMethod.computeIfAbsent(method, key -> new CopyOnWriteArrayList<>())
+                .add(managed));
         managed.takeOver(delivery -> new HandlerCall(first, container.dispatcher(), guard).enter(delivery::proceed));
     }
 
     private List<BrokerContainer> findAll() {
         List<BrokerContainer> all = new ArrayList<>();
-        if (isPresent("org.springframework.jms.listener.MessageListenerContainer") && isPresent("jakarta.jms.Session")) {
+        if (isPresent("org.springframework.jms.listener.MessageListenerContainer")
+                && isPresent("jakarta.jms.Session")) {
             all.addAll(JmsContainer.findAll(guard.beans()));
         }
         if (isPresent("org.springframework.kafka.listener.MessageListenerContainer")) {
@@ -80,7 +85,9 @@ final class ListenerContainers implements SmartLifecycle {
             adopt();
         }
         List<LeaderContainer> containers = byMethod.getOrDefault(method, List.of());
-        Monitors.poll(() -> containers.stream().noneMatch(LeaderContainer::mustStop), System.nanoTime() + STOPPING_TIMEOUT.toNanos());
+        Monitors.poll(
+                () -> containers.stream().noneMatch(LeaderContainer::mustStop),
+                System.nanoTime() + STOPPING_TIMEOUT.toNanos());
     }
 
     @Override

@@ -15,8 +15,8 @@ import org.springframework.util.ClassUtils;
 
 /** Finds the {@link LeaderOnly} methods behind a container's listener. Spring's adapters have no getters, so this reads fields. */
 final class ListenerMethods {
-    private static final List<String> LINKS =
-            List.of("delegate", "handlerMethod", "handlerAdapter", "invokerHandlerMethod", "delegatingHandler", "handlers");
+    private static final List<String> LINKS = List.of(
+            "delegate", "handlerMethod", "handlerAdapter", "invokerHandlerMethod", "delegatingHandler", "handlers");
 
     private ListenerMethods() {}
 
@@ -31,7 +31,8 @@ final class ListenerMethods {
         if (listener instanceof HandlerMethod handler) {
             Object bean = handler.getBean();
             Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
-            return Stream.ofNullable(EntryAdvisor.guardsOf(bean).get(AopUtils.getMostSpecificMethod(handler.getMethod(), type)));
+            return Stream.ofNullable(
+                    EntryAdvisor.guardsOf(bean).get(AopUtils.getMostSpecificMethod(handler.getMethod(), type)));
         }
         if (listener instanceof Advised) {
             return EntryAdvisor.guardsOf(listener).values().stream()

@@ -17,7 +17,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 /** A container of Spring AMQP. */
 record RabbitContainer(AbstractMessageListenerContainer lifecycle) implements BrokerContainer {
     static List<BrokerContainer> findAll(ListableBeanFactory beans) {
-        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false).values());
+        List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
+                .values());
         beans.getBeansOfType(RabbitListenerEndpointRegistry.class, false, false)
                 .values()
                 .forEach(registry -> all.addAll(registry.getListenerContainers()));

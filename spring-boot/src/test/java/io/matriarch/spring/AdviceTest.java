@@ -76,7 +76,8 @@ class AdviceTest extends ApplicationFixture {
             if (!(bean instanceof Export)) {
                 return bean;
             }
-            MethodInterceptor advice = call -> call.getMethod().getName().equals("export") ? repeat((ProxyMethodInvocation) call) : call.proceed();
+            MethodInterceptor advice = call ->
+                    call.getMethod().getName().equals("export") ? repeat((ProxyMethodInvocation) call) : call.proceed();
             if (bean instanceof Advised proxy) {
                 proxy.addAdvice(position == Position.PREPENDED ? 0 : proxy.getAdvisorCount(), advice);
                 return bean;
@@ -114,7 +115,8 @@ class AdviceTest extends ApplicationFixture {
     @ParameterizedTest
     @EnumSource(names = "FROZEN", mode = EnumSource.Mode.EXCLUDE)
     void leaderOnlyMethod(Position position) throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(GuardedExport.class, Repeater.class).properties("position=" + position));
+        ConfigurableApplicationContext context =
+                runLeader(application(GuardedExport.class, Repeater.class).properties("position=" + position));
         CompletableFuture<Void> call = inThread(() -> {
             context.getBean(Export.class).export();
             assertThat(Thread.interrupted()).isFalse();
@@ -138,7 +140,8 @@ class AdviceTest extends ApplicationFixture {
 
     @Test
     void adviceOfAFrozenProxy_failsStartup() {
-        assertThat(startupFailure(application(GuardedExport.class, Repeater.class).properties("position=FROZEN")))
+        assertThat(startupFailure(
+                        application(GuardedExport.class, Repeater.class).properties("position=FROZEN")))
                 .contains("export()", "frozen");
     }
 }

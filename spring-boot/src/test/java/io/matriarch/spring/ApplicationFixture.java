@@ -250,7 +250,9 @@ abstract class ApplicationFixture {
                 .atMost(TIMEOUT)
                 .ignoreException(KeeperException.NoNodeException.class)
                 .until(
-                        () -> client.getChildren(election, false).stream().filter(name -> name.startsWith("_c_")).toList(),
+                        () -> client.getChildren(election, false).stream()
+                                .filter(name -> name.startsWith("_c_"))
+                                .toList(),
                         names -> names.size() == count);
     }
 

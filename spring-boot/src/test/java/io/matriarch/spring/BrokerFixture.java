@@ -69,7 +69,8 @@ abstract class BrokerFixture extends ApplicationFixture {
     abstract void send(String order);
 
     ConfigurableApplicationContext start(String instance) {
-        return run(application(consumer(), Orders.class, Guarded.class).properties("queue=" + queue, "instance=" + instance));
+        return run(application(consumer(), Orders.class, Guarded.class)
+                .properties("queue=" + queue, "instance=" + instance));
     }
 
     private ConfigurableApplicationContext startLeader() {

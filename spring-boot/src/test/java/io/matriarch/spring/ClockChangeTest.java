@@ -23,7 +23,9 @@ class ClockChangeTest {
                 change = zone.getRules().nextTransition(change).getInstant();
                 for (int minutes = -180; minutes <= 180; minutes += 15) {
                     Instant after = change.plus(Duration.ofMinutes(minutes));
-                    assertThat(spring.next(after)).as("%s after %s", time, after).isEqualTo(crontab.next(after));
+                    assertThat(spring.next(after))
+                            .as("%s after %s", time, after)
+                            .isEqualTo(crontab.next(after));
                 }
             }
         }

@@ -118,8 +118,10 @@ class JmsListenerTest extends BrokerFixture {
     void containerBean_followsTheLeadership() {
         Candidacy rival = rival(path);
         send("1");
-        ConfigurableApplicationContext context = run(application(PlainListener.class).properties("queue=" + queue));
-        assertThat(context.getBean(SimpleMessageListenerContainer.class).isRunning()).isFalse();
+        ConfigurableApplicationContext context =
+                run(application(PlainListener.class).properties("queue=" + queue));
+        assertThat(context.getBean(SimpleMessageListenerContainer.class).isRunning())
+                .isFalse();
         rival.close();
         journal.await("handled");
     }

@@ -26,12 +26,15 @@ class JobObservationTest extends ApplicationFixture {
     @Test
     void jobs_areObserved_andListedByTheActuator_alsoAfterARebind() {
         ConfigurableApplicationContext context = run(application(Reports.class));
-        context.getBeansOfType(Reports.class).forEach((name, bean) -> context.getBeanFactory().initializeBean(bean, name));
-        ScheduledTasksEndpoint endpoint = new ScheduledTasksEndpoint(context.getBeansOfType(ScheduledTaskHolder.class).values());
+        context.getBeansOfType(Reports.class)
+                .forEach((name, bean) -> context.getBeanFactory().initializeBean(bean, name));
+        ScheduledTasksEndpoint endpoint = new ScheduledTasksEndpoint(
+                context.getBeansOfType(ScheduledTaskHolder.class).values());
         MeterRegistry meters = context.getBean(MeterRegistry.class);
         eventually(() -> {
             assertThat(meters.find("tasks.scheduled.execution").timers())
-                    .map(timer -> timer.getId().getTag("code.function") + " " + timer.getId().getTag("outcome"))
+                    .map(timer -> timer.getId().getTag("code.function") + " "
+                            + timer.getId().getTag("outcome"))
                     .containsExactlyInAnyOrder("often SUCCESS", "failing ERROR");
             assertThat(endpoint.scheduledTasks().getFixedRate()).hasSize(1);
             assertThat(endpoint.scheduledTasks().getCron()).singleElement().satisfies(task -> {

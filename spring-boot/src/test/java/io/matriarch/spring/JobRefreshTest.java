@@ -44,7 +44,9 @@ class JobRefreshTest extends ApplicationFixture {
     static class Scoped extends Report {}
 
     private static void refresh(ConfigurableApplicationContext context, String title, String cron) throws Exception {
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("changed", Map.of("title", title, "cron", cron)));
+        context.getEnvironment()
+                .getPropertySources()
+                .addFirst(new MapPropertySource("changed", Map.of("title", title, "cron", cron)));
         Class<?> type = Class.forName("org.springframework.cloud.context.refresh.ContextRefresher");
         type.getMethod("refresh").invoke(context.getBean(type));
     }
@@ -52,8 +54,8 @@ class JobRefreshTest extends ApplicationFixture {
     @ParameterizedTest
     @ValueSource(classes = {Rebound.class, Scoped.class})
     void refresh_keepsTheJob_andAppliesItsNewSchedule(Class<?> bean) throws Exception {
-        ConfigurableApplicationContext context =
-                run(application(bean).properties("spring.cloud.zookeeper.enabled=false", "title=first", "cron=@yearly"));
+        ConfigurableApplicationContext context = run(
+                application(bean).properties("spring.cloud.zookeeper.enabled=false", "title=first", "cron=@yearly"));
         String election = path + "-jobs/report/instances";
         awaitCandidates(election, 1);
         refresh(context, "second", "* * * * * *");

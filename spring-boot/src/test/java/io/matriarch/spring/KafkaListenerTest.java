@@ -52,19 +52,24 @@ class KafkaListenerTest extends BrokerFixture {
                 "offsets.topic.replication.factor=1",
                 "offsets.topic.num.partitions=1",
                 "group.initial.rebalance.delay.ms=0");
-        String config = Files.write(directory.resolve("server.properties"), settings).toString();
+        String config =
+                Files.write(directory.resolve("server.properties"), settings).toString();
         try (ChildProcess format = kafka("kafka.tools.StorageTool")
                 .arguments("format", "-t", Uuid.randomUuid().toString(), "-c", config)
                 .outputTo(directory.resolve("format.log"))
                 .start()) {
             assertThat(format.awaitExit(BROKER_TIMEOUT)).as(format::output).isZero();
         }
-        broker = kafka("kafka.Kafka").arguments(config).outputTo(directory.resolve("broker.log")).start();
+        broker = kafka("kafka.Kafka")
+                .arguments(config)
+                .outputTo(directory.resolve("broker.log"))
+                .start();
         awaitPort(broker, port);
     }
 
     private static ProcessCommand kafka(String main) {
-        return ProcessCommand.java(System.getProperty("java.class.path"), main, List.of("-XX:TieredStopAtLevel=1", "-Xmx512m"));
+        return ProcessCommand.java(
+                System.getProperty("java.class.path"), main, List.of("-XX:TieredStopAtLevel=1", "-Xmx512m"));
     }
 
     @AfterAll
@@ -80,11 +85,16 @@ class KafkaListenerTest extends BrokerFixture {
         Orders orders;
 
         @Bean
-        static ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(Orders orders, Journal journal) {
-            Map<String, Object> config = Map.of("bootstrap.servers", address, "auto.offset.reset", "earliest", "enable.auto.commit", true);
-            ConcurrentKafkaListenerContainerFactory<String, String> factory = new ConcurrentKafkaListenerContainerFactory<>();
-            factory.setConsumerFactory(new DefaultKafkaConsumerFactory<>(config, new StringDeserializer(), new StringDeserializer()));
-            factory.setCommonErrorHandler(new DefaultErrorHandler((order, failure) -> journal.add("dead letter"), new FixedBackOff(0, 0)));
+        static ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory(
+                Orders orders, Journal journal) {
+            Map<String, Object> config =
+                    Map.of("bootstrap.servers", address, "auto.offset.reset", "earliest", "enable.auto.commit", true);
+            ConcurrentKafkaListenerContainerFactory<String, String> factory =
+                    new ConcurrentKafkaListenerContainerFactory<>();
+            factory.setConsumerFactory(
+                    new DefaultKafkaConsumerFactory<>(config, new StringDeserializer(), new StringDeserializer()));
+            factory.setCommonErrorHandler(
+                    new DefaultErrorHandler((order, failure) -> journal.add("dead letter"), new FixedBackOff(0, 0)));
             factory.setRecordFilterStrategy(order -> {
                 orders.received(order.value());
                 return false;
@@ -107,7 +117,8 @@ class KafkaListenerTest extends BrokerFixture {
     @Override
     void send(String order) {
         Map<String, Object> config = Map.of("bootstrap.servers", address);
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             assertThat(producer.send(new ProducerRecord<>(queue, order))).succeedsWithin(TIMEOUT);
         }
     }

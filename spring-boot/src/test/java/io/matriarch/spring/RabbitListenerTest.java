@@ -43,13 +43,16 @@ class RabbitListenerTest extends BrokerFixture {
         int mapperPort = FreePorts.next();
         int port = FreePorts.next();
         // Erlang would otherwise start a port mapper that outlives the test.
-        Map<String, String> mapper = Map.of("ERL_EPMD_ADDRESS", "127.0.0.1", "ERL_EPMD_PORT", String.valueOf(mapperPort));
+        Map<String, String> mapper =
+                Map.of("ERL_EPMD_ADDRESS", "127.0.0.1", "ERL_EPMD_PORT", String.valueOf(mapperPort));
         launch(ProcessCommand.of("epmd").env(mapper).outputTo(directory.resolve("epmd.log")), mapperPort);
         ProcessCommand server = ProcessCommand.of(SERVER.toString())
                 .in(directory)
                 .env(mapper)
                 .env("HOME", directory.toString())
-                .env("ERL_AFLAGS", "+S 1 +sbwt none +sbwtdio none -start_epmd false -kernel inet_dist_use_interface {127,0,0,1}")
+                .env(
+                        "ERL_AFLAGS",
+                        "+S 1 +sbwt none +sbwtdio none -start_epmd false -kernel inet_dist_use_interface {127,0,0,1}")
                 .env("RABBITMQ_NODENAME", "orders@localhost")
                 .env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1")
                 .env("RABBITMQ_NODE_PORT", String.valueOf(port))

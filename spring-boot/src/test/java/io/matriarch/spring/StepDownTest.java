@@ -58,7 +58,8 @@ class StepDownTest extends ApplicationFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void drain_endsAtTheShutdownTimeout(boolean isRequested) throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
         CompletableFuture<Void> unused = hangIn(context);
         if (isRequested) {
             requestStepDown(context);
@@ -71,7 +72,8 @@ class StepDownTest extends ApplicationFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void unavailableInstance_drains_leaves_andRejoins(boolean isBroken) throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(Guarded.class, Job.class).properties(BOTH));
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class, Job.class).properties(BOTH));
         CompletableFuture<Void> call = hangIn(context);
         journal.await("job");
         AvailabilityChangeEvent.publish(context, isBroken ? LivenessState.BROKEN : ReadinessState.REFUSING_TRAFFIC);
@@ -117,7 +119,8 @@ class StepDownTest extends ApplicationFixture {
         Candidacy leader = rival(path);
         awaitLeadership(leader);
         rival(path);
-        ConfigurableApplicationContext context = run(application(Job.class).properties("matriarch.candidate.priority=4711"));
+        ConfigurableApplicationContext context =
+                run(application(Job.class).properties("matriarch.candidate.priority=4711"));
         awaitCandidates(path, 3);
         assertThat(awaitCandidates(path + "-jobs/job/instances", 1).get(0)).contains("4711");
         leader.close();
@@ -127,6 +130,7 @@ class StepDownTest extends ApplicationFixture {
     @ParameterizedTest
     @CsvSource({"priority, 10000", "priority, -1", "step-down-when, tired"})
     void invalidValue_failsStartup(String key, String value) {
-        assertThat(startupFailure(application().properties("matriarch.candidate." + key + "=" + value))).contains(key, value);
+        assertThat(startupFailure(application().properties("matriarch.candidate." + key + "=" + value)))
+                .contains(key, value);
     }
 }

@@ -1,11 +1,16 @@
 package io.matriarch.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.junit.VerifyTier;
+import java.io.File;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.CommandLineRunner;
@@ -54,7 +59,11 @@ class SystemExitTest extends ApplicationFixture {
     @ParameterizedTest
     @ValueSource(classes = {InRunner.class, InJob.class, InListener.class})
     void exit_doesNotWaitForTheShutdownTimeout(Class<?> bean) {
-        ProcessResult result = ProcessCommand.java(Main.class, "-Xmx128m")
+        // Also shows that the starter works without its optional libraries.
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !new File(entry).getName().matches(".*(jms|kafka|amqp|rabbit|messaging|spring-web).*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        ProcessResult result = ProcessCommand.java(classPath, Main.class.getName(), List.of("-Xmx128m"))
                 .arguments(
                         bean.getName(),
                         "--logging.level.io.matriarch.spring=warn",

@@ -51,14 +51,18 @@ class WebHandlerTest extends ApplicationFixture {
 
     private static int post(MockMvc server, String uri) throws Exception {
         // The builders of requests are not binary compatible between Spring 6 and 7.
-        return server.perform(servlets -> new MockHttpServletRequest(servlets, "POST", uri)).andReturn().getResponse().getStatus();
+        return server.perform(servlets -> new MockHttpServletRequest(servlets, "POST", uri))
+                .andReturn()
+                .getResponse()
+                .getStatus();
     }
 
     @Test
     void skippedWork_isNeverASilentSuccess() throws Exception {
         Candidacy rival = rival(path);
         ConfigurableApplicationContext context = run(application(Endpoints.class, Guarded.class));
-        MockMvc server = MockMvcBuilders.standaloneSetup(context.getBean(Endpoints.class)).build();
+        MockMvc server = MockMvcBuilders.standaloneSetup(context.getBean(Endpoints.class))
+                .build();
         assertThat(post(server, "/work")).isEqualTo(503);
         context.getBean(Endpoints.class).work(); // a direct call is skipped
         assertThat(post(server, "/indirect")).isEqualTo(200);
