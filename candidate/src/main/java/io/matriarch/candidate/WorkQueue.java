@@ -111,6 +111,7 @@ public final class WorkQueue {
      * with a timeout of zero: the attempt gets up to 3 seconds while the servers are reachable.
      *
      * @throws IllegalStateException if the servers reject a request or have lost their data, or the session is closed
+     * @throws InterruptedException if the caller is interrupted; no item stays claimed, and no delivery is counted
      */
     public Optional<Item> take(Duration timeout) throws InterruptedException {
         return queue.take(timeout).map(Item::new);

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxn;
@@ -75,6 +77,23 @@ public final class ApacheServer implements AutoCloseable {
             paths.addAll(watches.getWatchesByPath().toMap().keySet());
         }
         paths.removeIf(path -> !(path + "/").startsWith(root + "/"));
+        return paths;
+    }
+
+    /** The znodes at or below {@code root} that no recipe keeps when it is idle: ephemeral ones, receipts and overflow buckets. */
+    Set<String> temporaryPaths(String root) {
+        Set<String> paths = new TreeSet<>();
+        Stat stat = new Stat();
+        try {
+            for (String name : server.getZKDatabase().getChildren(root, stat, null)) {
+                paths.addAll(temporaryPaths(root + "/" + name));
+            }
+            if (stat.getEphemeralOwner() != 0 || root.contains("/receipt-") || root.contains("/overflow/")) {
+                paths.add(root);
+            }
+        } catch (KeeperException.NoNodeException e) {
+            // Deleted during the walk.
+        }
         return paths;
     }
 

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every method throws IllegalStateException if the session is closed, and a KeeperException with the code
  * REQUESTTIMEOUT when the time limit is over. After a timeout or an interrupt, a write may still be applied.
+ *
+ * <p>All recipes therefore follow one rule. A call that does not deliver its result undoes every step that it may have taken toward it. The
+ * undo is ordered after the call's requests and is retried in the background, so an interrupted caller never waits for it.
  */
 public final class BlockingRequests {
     private static final long PAUSE_MILLIS = 100;

@@ -53,11 +53,12 @@ final class LeadershipWaiters {
         try {
             return Optional.of(next.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS));
         } catch (TimeoutException e) {
-            next.cancel(false);
             return Optional.empty();
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     e.getCause() == null ? "" : e.getCause().getMessage(), e);
+        } finally {
+            next.cancel(false);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.candidate.internal.group;
 
 import io.matriarch.candidate.Member;
+import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.cache.MemberCache;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.election.Candidate;
@@ -38,6 +39,9 @@ public final class BarrierParty implements AutoCloseable {
     /** Matches the members of the current round. */
     private volatile Predicate<Member> isOfRound = member -> true;
 
+    /** Completes when nothing is left of the calls that were interrupted, timed out or failed. */
+    private CompletableFuture<Void> undone = CompletableFuture.completedFuture(null);
+
     public BarrierParty(Session session, String path, int parties) {
         if (parties < 1) {
             throw new IllegalArgumentException("a barrier needs at least one party, not " + parties);
@@ -54,15 +58,22 @@ public final class BarrierParty implements AutoCloseable {
             throw new IllegalStateException(
                     "this party has already entered the barrier " + path + "; use one Barrier object per party");
         }
+        TimeLimit limit = new TimeLimit(session, timeout);
+        if (!limit.awaitReply(undone)) {
+            return false; // a former znode of this party could open the barrier
+        }
         Candidate joined = new GroupMembership(session, path)
                 .join(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
         membership = joined;
         boolean isComplete = false;
         try {
-            isComplete = await(new Entering(joined), timeout);
-        } finally {
+            isComplete = await(new Entering(joined), Duration.ofNanos(limit.remainingNanos()));
             if (!isComplete) {
                 close();
+            }
+        } finally {
+            if (!isComplete) {
+                undo(joined);
             }
         }
         return isComplete;
@@ -71,7 +82,40 @@ public final class BarrierParty implements AutoCloseable {
     /** Leaves the barrier and waits until all parties have left. */
     public boolean leave(Duration timeout) throws InterruptedException {
         Objects.requireNonNull(timeout, "timeout");
+        Candidate joined = membership;
         close();
+        boolean isComplete = false;
+        try {
+            isComplete = awaitOthers(timeout);
+        } finally {
+            if (!isComplete && joined != null) {
+                undo(joined);
+            }
+        }
+        return isComplete;
+    }
+
+    /** Leaves in the background. The last party to do so deletes the marker, which would let the next party pass alone. */
+    private void undo(Candidate joined) {
+        membership = null;
+        Waiting erasing = new Waiting() {
+            @Override
+            public void changed(List<Member> members, List<String> others) {
+                if (members.isEmpty() && others.contains(MARK)) {
+                    erase(this);
+                } else {
+                    reached.complete(null);
+                }
+            }
+        };
+        undone = joined.closeAsync().thenCompose(closed -> {
+            MemberCache watch = new MemberCache(session, path, erasing);
+            watch.start();
+            return erasing.reached.whenComplete((erased, failure) -> watch.close());
+        });
+    }
+
+    private boolean awaitOthers(Duration timeout) throws InterruptedException {
         Predicate<Member> isAwaited = isOfRound;
         // Fast parties may already have entered the next round.
         Waiting waiting = new Waiting() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.zookeeper.Op;
 
 /** An acquired lock or permit: one leadership of one candidate. Thread-safe. */
@@ -71,13 +72,24 @@ public final class LockGrant implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public void close() {
+        release(Candidate::close);
+    }
+
+    /** Releases the lock without waiting for the servers, for a call that was interrupted or has failed. */
+    void undo() {
+        release(last -> {
+            CompletableFuture<Void> unused = last.closeAsync();
+        });
+    }
+
+    private void release(Consumer<Candidate> leave) {
         boolean isLast;
         synchronized (holders) {
             isLast = (isClosed ? holders.get() : holders.decrementAndGet()) == 0;
             isClosed = true;
         }
         if (isLast) {
-            candidate.close();
+            leave.accept(candidate);
         }
         released.complete(null);
     }

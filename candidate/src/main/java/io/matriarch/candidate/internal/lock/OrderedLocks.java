@@ -31,24 +31,19 @@ public final class OrderedLocks {
 
     private Optional<List<LockGrant>> acquireInOrder(TimeLimit limit) throws InterruptedException {
         List<LockGrant> held = new ArrayList<>();
-        boolean isComplete = false;
         try {
             for (QueuedLock lock : inOrder) {
                 Optional<LockGrant> next = lock.tryAcquire(Duration.ofNanos(limit.remainingNanos()));
-                if (next.isEmpty()) {
-                    return Optional.empty();
-                }
-                held.add(next.get());
-                if (!held.stream().allMatch(LockGrant::isHeld)) {
+                next.ifPresent(held::add);
+                if (next.isEmpty() || !held.stream().allMatch(LockGrant::isHeld)) {
+                    release(held);
                     return Optional.empty();
                 }
             }
-            isComplete = true;
             return Optional.of(held);
-        } finally {
-            if (!isComplete) {
-                release(held);
-            }
+        } catch (Throwable e) {
+            held.forEach(LockGrant::undo);
+            throw e;
         }
     }
 

@@ -71,20 +71,24 @@ public final class Permits {
             if (first.isEmpty()) {
                 return Optional.empty();
             }
+            LockGrant turn = first.get();
             Optional<LockGrant> permit;
-            try (LockGrant turn = first.get()) {
-                if (!awaitRoom(turn, limit)) {
-                    return Optional.empty();
-                }
-                if (!turn.isHeld()) {
+            try {
+                boolean hasRoom = awaitRoom(turn, limit);
+                if (hasRoom && !turn.isHeld()) {
+                    turn.close();
                     continue; // outside the queue, this caller would lose every permit to those in it
                 }
-                permit = take(limit);
-                if (permit.isPresent() && !turn.isHeld()) {
-                    // Another caller may have had its turn in the meantime and taken the last permit.
-                    permit.get().close();
-                }
+                permit = hasRoom ? take(limit) : Optional.empty();
+            } catch (Throwable e) {
+                turn.undo();
+                throw e;
             }
+            if (permit.isPresent() && !turn.isHeld()) {
+                // Another caller may have had its turn in the meantime and taken the last permit.
+                permit.get().close();
+            }
+            turn.close();
             if (permit.isEmpty() || permit.get().isHeld()) {
                 return permit;
             }

@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.queue;
 
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.znode.Limits;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class HeadClaim implements QueueClaim {
             return Optional.empty();
         } finally {
             if (!isSettled) {
-                claim.deleteMarkIfOwned();
+                claim.undo();
             }
         }
     }
@@ -102,7 +103,8 @@ final class HeadClaim implements QueueClaim {
         if ((outcome.wasRetried() || !isCounted) && !readMark(calls)) {
             return Attempt.LOST;
         }
-        return raiseMarkVersion(calls) || readMark(calls) ? Attempt.CLAIMED : Attempt.LOST;
+        int claims = Math.max(1, QueueLayout.claimsOf(name, read.stat()));
+        return raiseMarkVersion(calls, claims) || readMark(calls) ? Attempt.CLAIMED : Attempt.LOST;
     }
 
     /** Returns whether the mark is this claim's. */
@@ -134,8 +136,8 @@ final class HeadClaim implements QueueClaim {
     }
 
     /** Makes the version differ from those of the item's previous marks. Returns false if the mark must be read to know its state. */
-    private boolean raiseMarkVersion(BlockingRequests calls) throws KeeperException, InterruptedException {
-        int wanted = markVersion == 0 ? 0 : 1 + (deliveries - 1) % MARK_VERSIONS;
+    private boolean raiseMarkVersion(BlockingRequests calls, int claims) throws KeeperException, InterruptedException {
+        int wanted = markVersion == 0 ? 0 : 1 + (claims - 1) % MARK_VERSIONS;
         List<Op> ops = IntStream.range(markVersion, wanted)
                 .mapToObj(version -> Op.setData(mark, token, version))
                 .toList();
@@ -213,6 +215,34 @@ final class HeadClaim implements QueueClaim {
                 },
                 null);
         return true;
+    }
+
+    @Override
+    public void undo() {
+        session.userThreads().execute(() -> {
+            try {
+                deleteMarkAndDelivery(new BlockingRequests(session).on(client));
+            } catch (KeeperException | IllegalStateException e) {
+                // The session has ended, or may not write the item. The claim counts like that of a consumer that died.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                deleteMarkIfOwned();
+            }
+        });
+    }
+
+    private void deleteMarkAndDelivery(BlockingRequests calls) throws KeeperException, InterruptedException {
+        // A transaction, unlike a read, is ordered after the claim even on another server.
+        if (!calls.multi(List.of(Op.check(mark, -1))).isOk(Code.NONODE) || !readMark(calls)) {
+            return;
+        }
+        BlockingRequests.Znode read = calls.read(item).orElse(null);
+        if (read != null
+                && read.stat().getPzxid() == fencingToken // this claim was counted
+                && read.content().length <= Limits.maxContentBytes(Limits.bytes(mark) + Limits.bytes(item))) {
+            calls.multi(List.of(Op.delete(mark, markVersion), Op.setData(item, read.content(), read.stat().getVersion())));
+        }
     }
 
     private void deleteMarkIfOwned() {

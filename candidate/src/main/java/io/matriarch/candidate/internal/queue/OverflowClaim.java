@@ -75,7 +75,7 @@ final class OverflowClaim implements QueueClaim {
             return HeadClaim.tryClaim(session, calls, layout, name);
         } finally {
             if (!isSettled) {
-                claim.release(0);
+                claim.undo();
             }
         }
     }
@@ -154,21 +154,27 @@ final class OverflowClaim implements QueueClaim {
         if (!isOver.compareAndSet(false, true)) {
             return false;
         }
-        returnAfter(delayNanos);
+        returnAfter(delayNanos, true);
         return true;
     }
 
-    private void returnAfter(long delayNanos) {
-        session.later(delayNanos, () -> buckets.returns().execute(this::returnToQueue));
+    @Override
+    public void undo() {
+        returnAfter(0, false);
     }
 
-    /** Moves the item to the end of the queue, because the head may have no room for it. */
-    private void returnToQueue() {
+    private void returnAfter(long delayNanos, boolean wasDelivered) {
+        session.later(delayNanos, () -> buckets.returns().execute(() -> returnToQueue(wasDelivered)));
+    }
+
+    /** A delivered item goes to the end of the queue, because the head may have no room for it anymore. */
+    private void returnToQueue(boolean wasDelivered) {
+        QueueBacklog backlog = new QueueBacklog(session, bucket.layout);
         BlockingRequests calls = new BlockingRequests(session);
         try {
             // A transaction, unlike a read, is ordered after a claim that was interrupted.
             while (calls.multi(List.of(Op.check(item, -1))).isOk(Code.NONODE)) {
-                if (new QueueBacklog(session, bucket.layout).moveToEnd(calls, item, name)) {
+                if (wasDelivered ? backlog.moveToEnd(calls, item, name) : backlog.moveBack(calls, item, QueueLayout.movedName(name, deliveries() - 1))) {
                     break;
                 }
             }
@@ -179,9 +185,9 @@ final class OverflowClaim implements QueueClaim {
                             e.code(),
                             "returning an item to the queue at " + bucket.layout.path() + ": "
                                     + ResultCodes.text(e.code()));
-            returnAfter(RETRY_NANOS);
+            returnAfter(RETRY_NANOS, wasDelivered);
         } catch (InterruptedException e) {
-            returnAfter(RETRY_NANOS);
+            returnAfter(RETRY_NANOS, wasDelivered);
         } catch (IllegalStateException e) {
             // The session is closed. Another consumer recovers the bucket.
         }

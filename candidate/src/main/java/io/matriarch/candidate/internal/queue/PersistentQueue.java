@@ -276,7 +276,7 @@ public final class PersistentQueue {
         try {
             session.services().dataLoss().requireRising(claim.fencingToken());
         } catch (IllegalStateException e) {
-            claim.release(0);
+            claim.undo();
             throw e;
         }
         return claim;

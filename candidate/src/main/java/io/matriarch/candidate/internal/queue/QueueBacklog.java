@@ -247,17 +247,25 @@ final class QueueBacklog {
 
     /** Moves one item to where a new item belongs. Returns false if it or that place is gone. */
     boolean moveToEnd(BlockingRequests calls, String source, String name) throws KeeperException, InterruptedException {
+        String prefix = QueueLayout.prefixOf(name);
+        return move(calls, source, parentFor(calls, prefix) + "/" + prefix, CreateMode.PERSISTENT_SEQUENTIAL);
+    }
+
+    /** As {@link #moveToEnd}, to the place in the head that the number in {@code name} gives it. */
+    boolean moveBack(BlockingRequests calls, String source, String name) throws KeeperException, InterruptedException {
+        if (calls.exists(layout.items()) == null) {
+            return moveToEnd(calls, source, name);
+        }
+        return move(calls, source, layout.items() + "/" + name, CreateMode.PERSISTENT);
+    }
+
+    private boolean move(BlockingRequests calls, String source, String target, CreateMode mode) throws KeeperException, InterruptedException {
         BlockingRequests.Copy copy =
                 calls.copy(List.of(source)).map(copies -> copies.get(0)).orElse(null);
         if (copy == null) {
             return false;
         }
-        String prefix = QueueLayout.prefixOf(name);
-        Op create = Op.create(
-                parentFor(calls, prefix) + "/" + prefix,
-                copy.content(),
-                aclOf(session, copy),
-                CreateMode.PERSISTENT_SEQUENTIAL);
+        Op create = Op.create(target, copy.content(), aclOf(session, copy), mode);
         return calls.multi(List.of(Op.delete(source, -1), create)).isOk(Code.NONODE);
     }
 

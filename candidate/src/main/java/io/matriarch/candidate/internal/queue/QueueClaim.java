@@ -22,4 +22,7 @@ public interface QueueClaim {
 
     /** Ends the claim after a delay, during which no consumer gets the item. Does not block. Returns false if it had ended. */
     boolean release(long delayNanos);
+
+    /** Takes back a claim that may exist but never reached a consumer. The item keeps its place and its deliveries. Does not block. */
+    void undo();
 }

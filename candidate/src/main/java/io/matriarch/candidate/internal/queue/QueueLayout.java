@@ -65,8 +65,13 @@ record QueueLayout(String path) {
         return name.substring(0, name.length() - NUMBER_DIGITS);
     }
 
-    /** The deliveries before the item was last moved, plus those since, each of which has created and deleted a child. */
+    /** The claims that reached a consumer. Each of the others has rewritten the item's content, which raises its version. */
     static int deliveriesOf(String name, Stat stat) {
+        return Math.max(0, claimsOf(name, stat) - stat.getVersion());
+    }
+
+    /** The deliveries before the item was last moved, plus the claims since, each of which has created and deleted a child. */
+    static int claimsOf(String name, Stat stat) {
         String count = name.substring(COUNT_START + 1, ID_START - 1);
         boolean isCounted = name.charAt(COUNT_START) == COUNT_TAG && count.matches("00\\d{9}");
         return (isCounted ? Integer.parseInt(count) : 0) + stat.getCversion() / 2;
