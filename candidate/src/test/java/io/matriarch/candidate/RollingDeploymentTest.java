@@ -5,6 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.internal.job.JobInternals;
+import io.matriarch.candidate.internal.znode.Contenders;
+import io.matriarch.candidate.internal.znode.HandoverRequest;
+import io.matriarch.candidate.internal.znode.JobControl;
+import io.matriarch.candidate.internal.znode.LeaderRecord;
+import io.matriarch.candidate.internal.znode.ProcessIdentity;
+import io.matriarch.candidate.internal.znode.SequenceNumber;
 import io.matriarch.candidate.rolling.Application;
 import io.matriarch.candidate.rolling.Application.Candidate;
 import io.matriarch.candidate.rolling.Application.Claim;
@@ -27,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +45,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -52,8 +61,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The libraries of commits 2143cacb and 5d536485 each share every recipe with the current one on one server, as in a rolling deployment or
- * a rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
+ * The libraries of commits 2143cacb, 5d536485 and 270a3c15 each share every recipe with the current one on one server, as in a rolling
+ * deployment or a rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
  */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // each test has its own path, and mostly waits
@@ -83,7 +92,9 @@ class RollingDeploymentTest {
         V1_THEN_NEW(Version.V1, Version.NEW),
         NEW_THEN_V1(Version.NEW, Version.V1),
         V2_THEN_NEW(Version.V2, Version.NEW),
-        NEW_THEN_V2(Version.NEW, Version.V2);
+        NEW_THEN_V2(Version.NEW, Version.V2),
+        V3_THEN_NEW(Version.V3, Version.NEW),
+        NEW_THEN_V3(Version.NEW, Version.V3);
 
         final Version first;
         final Version second;
@@ -105,7 +116,7 @@ class RollingDeploymentTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource(
             value = Version.class,
-            names = {"V1", "V2"})
+            names = {"V1", "V2", "V3"})
     @interface EachOldVersion {}
 
     @BeforeAll
@@ -190,6 +201,58 @@ class RollingDeploymentTest {
         leader.close();
         assertThat(high.awaitLeadership(TIMEOUT)).isPresent();
         assertThat(low.awaitLeadership(SHORT)).isEmpty();
+    }
+
+    @EachOldVersion
+    void election_isHandedOverToAnOldCandidate_whichIgnoresRequestsAndTheRecord(Version old) throws Exception {
+        Application earlier = start(old);
+        AtomicReference<String> followed = new AtomicReference<>();
+        earlier.followElection(path, followed::set);
+        Candidate leader = start(Version.NEW).joinElection(path, "new", 0);
+        long token = leader.awaitLeadership(TIMEOUT).orElseThrow();
+        Candidate skipped = earlier.joinElection(path, "skipped", 0);
+        awaitChildren(path, 2);
+        Candidate chosen = earlier.joinElection(path, "chosen", 0);
+        awaitChildren(path, 3);
+        List<String> names = candidates();
+        assertThat(ProcessIdentity.inName(names.get(0)).map(ProcessIdentity::pid)).contains(ProcessHandle.current().pid());
+        assertThat(ProcessIdentity.inName(names.get(2))).isEmpty();
+        await().until(this::recordedLeader, names.get(0)::equals);
+        awaitValue(followed, "new");
+
+        long successor = SequenceNumber.of(names.get(2));
+        control(new HandoverRequest(SequenceNumber.of(names.get(0)), OptionalLong.of(successor), Duration.ZERO).name());
+        long oldToken = chosen.awaitLeadership(TIMEOUT).orElseThrow();
+        assertThat(oldToken).isGreaterThan(token);
+        String ignored = control(new HandoverRequest(successor, OptionalLong.empty(), Duration.ZERO).name());
+        awaitValue(followed, "chosen");
+        await("the others rejoin").until(() -> candidates().size() == 3);
+        assertThat(leader.awaitLeadership(SHORT)).isEmpty();
+        assertThat(skipped.awaitLeadership(SHORT)).isEmpty();
+        assertThat(chosen.awaitLeadership(TIMEOUT)).contains(oldToken);
+        assertThat(candidates()).as("the record is recognizably outdated").doesNotContain(recordedLeader());
+
+        chosen.resign();
+        skipped.close();
+        assertThat(leader.awaitLeadership(TIMEOUT).orElseThrow()).isGreaterThan(oldToken);
+        await().until(this::recordedLeader, candidates().get(0)::equals);
+        awaitValue(followed, "new");
+        leader.close();
+        assertThat(chosen.awaitLeadership(TIMEOUT)).isPresent();
+        assertThat(observer.exists(ignored, false)).isNotNull();
+    }
+
+    private List<String> candidates() throws Exception {
+        return Contenders.of(observer.getChildren(path, false)).names();
+    }
+
+    private String recordedLeader() throws Exception {
+        return LeaderRecord.parse(observer.getData(path, false, null)).map(LeaderRecord::candidate).orElse("");
+    }
+
+    /** Creates an operator's znode, and returns its path. */
+    private String control(String name) throws Exception {
+        return observer.create(path + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 
     @BothDirections
@@ -427,6 +490,38 @@ class RollingDeploymentTest {
         Instant first = history.get(0).due();
         assertThat(history.get(history.size() - 1).due())
                 .isEqualTo(first.plus(PERIOD.multipliedBy(history.size() - 1)));
+    }
+
+    /** An earlier library does not know the pause, so it runs the job again. */
+    @EachOldVersion
+    void job_continuesOnItsScheduleUnderAnOldLeader_afterAPauseAndAManualRun(Version old) throws Exception {
+        observer.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        control(JobControl.PAUSED);
+        control(JobControl.RUN_NOW);
+        List<Instant> byNew = new CopyOnWriteArrayList<>();
+        Job paused = start(Version.NEW).schedule(path, PERIOD, byNew::add);
+        await().until(() -> !byNew.isEmpty());
+        Instant manual = byNew.get(0);
+        Instant skipped = manual.plus(PERIOD.multipliedBy(3));
+        await().until(() -> JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8)).isAfter(skipped));
+        paused.close();
+        assertThat(byNew).containsExactly(manual);
+
+        String ignored = control(JobControl.RUN_NOW);
+        List<Instant> byOld = new CopyOnWriteArrayList<>();
+        Job job = start(old).schedule(path, PERIOD, due -> {
+            byOld.add(due);
+            if (byOld.size() == 2) {
+                new CountDownLatch(1).await(); // keeps the manual run in the history
+            }
+        });
+        await().until(() -> byOld.size() == 2);
+        // Only version 3 reads the position that the paused leader has stored. The others catch up from the last run.
+        Instant from = old == Version.V3 ? skipped : manual;
+        assertThat(byOld).isSorted().doesNotHaveDuplicates().allMatch(due -> due.isAfter(from));
+        assertThat(byOld).allMatch(due -> due.getNano() % PERIOD.toNanos() == 0);
+        assertThat(job.runs()).contains(new Run(manual, "DONE")).isEqualTo(paused.runs());
+        assertThat(observer.exists(ignored, false)).isNotNull();
     }
 
     @EachOldVersion

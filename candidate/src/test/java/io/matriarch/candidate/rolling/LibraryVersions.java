@@ -34,6 +34,7 @@ public final class LibraryVersions implements AutoCloseable {
     public enum Version {
         V1,
         V2,
+        V3,
         NEW
     }
 
@@ -45,6 +46,7 @@ public final class LibraryVersions implements AutoCloseable {
         String classPath = System.getProperty("java.class.path");
         loaders.put(Version.V1, load("2143cacb", directory.resolve("v1"), driver, classPath));
         loaders.put(Version.V2, load("5d536485", directory.resolve("v2"), driver, classPath));
+        loaders.put(Version.V3, load("270a3c15", directory.resolve("v3"), driver, classPath));
         compile(List.of(DRIVER_SOURCE), directory.resolve("v1") + File.pathSeparator + classPath, driver);
         loaders.put(Version.NEW, new ChildFirstLoader(driver.toUri().toURL()));
     }

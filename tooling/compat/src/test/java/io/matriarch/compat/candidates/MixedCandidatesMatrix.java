@@ -4,6 +4,7 @@ import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Layout;
+import io.matriarch.candidate.internal.znode.HandoverRequest;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Kazoo;
 import io.matriarch.compat.Servers;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -123,9 +125,15 @@ class MixedCandidatesMatrix {
             await().atMost(BOUND).until(() -> line(path).size() == count);
         }
         assertThat(line(path)).as("in the order of entering").isEqualTo(names());
+        // A request for a leader that is gone stays until the operator's command ends. No library may take it for a candidate.
+        request(path, 99, OptionalLong.empty());
         for (int i = 0; i < CONTENDERS; i++) {
             awaitTheFirstLeads(path, contenders.get(i));
-            contenders.get(i).resign();
+            if (i == 0) {
+                request(path, 0, OptionalLong.of(1));
+            } else {
+                contenders.get(i).resign();
+            }
             String name = contenders.get(i).name();
             await(name + " stands last").atMost(BOUND).until(() -> {
                 List<String> line = line(path);
@@ -140,6 +148,11 @@ class MixedCandidatesMatrix {
             await("it stands again").atMost(BOUND).until(() -> line(path).size() == CONTENDERS);
         }
         assertThat(witness.overlaps()).isEmpty();
+    }
+
+    private void request(String path, long leader, OptionalLong successor) throws Exception {
+        String name = new HandoverRequest(leader, successor, Duration.ZERO).name();
+        observer.create(path + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 
     private List<String> names() {
@@ -158,6 +171,7 @@ class MixedCandidatesMatrix {
     private List<String> line(String path) throws Exception {
         List<String> names = new ArrayList<>();
         for (String child : observer.getChildren(path, false).stream()
+                .filter(child -> HandoverRequest.parse(child).isEmpty())
                 .sorted(Comparator.comparing(child -> child.substring(child.length() - 10)))
                 .toList()) {
             try {
