@@ -177,7 +177,11 @@ public final class ElectionSession implements AutoCloseable {
                 ContentCache.start(session, Limits.recipePath(path), Objects.requireNonNull(listener, "listener")));
     }
 
-    /** Caches a subtree and reports each change. The listener runs on its own thread, one call at a time. */
+    /**
+     * Caches a subtree and reports each change. The listener runs on its own thread, one call at a time.
+     *
+     * @throws IllegalStateException if ZooKeeper's client is older than 3.6, or the session is closed
+     */
     public TreeWatch watchTree(String path, Consumer<TreeEvent> listener) {
         return new TreeWatch(TreeCache.start(session, Limits.path(path), Objects.requireNonNull(listener, "listener")));
     }

@@ -42,7 +42,7 @@ public final class ServiceDirectory {
      *
      * @param listener runs on its own thread, one call at a time
      * @throws IllegalArgumentException if the name is not a valid znode name
-     * @throws IllegalStateException if the session is closed
+     * @throws IllegalStateException if ZooKeeper's client is older than 3.6, or the session is closed
      */
     public TreeWatch watch(String name, Consumer<List<ServiceInstance>> listener) {
         Objects.requireNonNull(listener, "listener");

@@ -1,10 +1,14 @@
 package io.matriarch.candidate.internal;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.X509Util;
+import org.apache.zookeeper.common.ZKConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +34,29 @@ public final class FipsMode {
                 + " of the JAAS file: " + fix + ", or use Kerberos";
     }
 
+    /** Returns whether the client is in FIPS mode. Both the existence of the mode and its default depend on the release. */
+    public static boolean isEnabled(X509Util tls, ZKClientConfig settings) {
+        return getter().filter(method -> isSet(method, tls, settings)).isPresent();
+    }
+
     private static boolean forbidsDigest(ZKClientConfig settings) {
+        // The method is static only in releases that forbid DIGEST-MD5.
+        return getter().filter(method -> Modifier.isStatic(method.getModifiers()) && isSet(method, null, settings)).isPresent();
+    }
+
+    private static Optional<Method> getter() {
         try {
-            return X509Util.getFipsMode(settings);
-        } catch (IncompatibleClassChangeError olderClient) {
-            // The method is static only in releases that forbid DIGEST-MD5.
-            return false;
+            return Optional.of(X509Util.class.getMethod("getFipsMode", ZKConfig.class));
+        } catch (NoSuchMethodException olderClient) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isSet(Method getter, @Nullable X509Util tls, ZKClientConfig settings) {
+        try {
+            return Boolean.TRUE.equals(getter.invoke(tls, settings));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read zookeeper.fips-mode", e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.cache;
 import io.matriarch.candidate.TreeEvent;
 import io.matriarch.candidate.TreeWatch;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
+import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.concurrent.SerialExecutor;
 import io.matriarch.candidate.internal.session.Problems;
@@ -86,6 +87,9 @@ public final class TreeCache implements AutoCloseable, SessionListener {
     }
 
     public static TreeCache start(Session session, String path, Consumer<TreeEvent> listener) {
+        if (!ClientFeature.RECURSIVE_WATCHES.isAvailable()) {
+            throw new IllegalStateException(ClientFeature.RECURSIVE_WATCHES.missingFor("Watching the tree at " + path));
+        }
         TreeCache watch = new TreeCache(session, path, listener);
         session.follow(watch);
         return watch;

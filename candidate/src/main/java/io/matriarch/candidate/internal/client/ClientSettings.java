@@ -123,6 +123,9 @@ public final class ClientSettings {
         if (hosts != null) {
             return () -> "no server from the HostProvider opens a session";
         }
+        if (ConnectString.isSrv(connectString)) {
+            return () -> "no server in the SRV records of " + connectString + " opens a session";
+        }
         return factory == null || !servers.isEmpty()
                 ? servers::diagnose
                 : () -> "no client from the ClientFactory gets a session";
@@ -164,13 +167,23 @@ public final class ClientSettings {
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
         HostProvider provider = chosen == null ? null : chosen.get();
         if (provider != null) {
-            RecordingHostProvider seen = new RecordingHostProvider(provider);
-            hostsInUse.accept(seen);
-            provider = seen;
-        } else {
-            provider = new ServerRotation(servers().addresses(), InetAddress::getAllByName);
+            return open(watcher, recording(provider, hostsInUse), effective);
         }
-        return new LeaseAwareClient(connectString, timeoutMillis, watcher, provider, effective);
+        if (ConnectString.isSrv(connectString)) {
+            SrvHosts srv = new SrvHosts(connectString, effective);
+            return srv.open(watcher, closing -> open(closing, recording(srv.provider(), hostsInUse), effective));
+        }
+        return open(watcher, new ServerRotation(servers().addresses(), InetAddress::getAllByName), effective);
+    }
+
+    private static HostProvider recording(HostProvider provider, Consumer<RecordingHostProvider> hostsInUse) {
+        RecordingHostProvider seen = new RecordingHostProvider(provider);
+        hostsInUse.accept(seen);
+        return seen;
+    }
+
+    private ZooKeeper open(Watcher watcher, HostProvider provider, ZKClientConfig effective) throws IOException {
+        return new LeaseAwareClient(ConnectString.forClient(connectString), timeoutMillis, watcher, provider, effective);
     }
 
     /** Returns the last will for the session of {@code client}. */

@@ -33,8 +33,11 @@ public final class ConnectString {
      * @throws IllegalArgumentException if the string is invalid
      */
     static ConnectString parse(String connectString, ZKClientConfig settings) {
+        if (isSrv(connectString) && !ClientFeature.DNS_SRV.isAvailable()) {
+            throw new IllegalArgumentException(ClientFeature.DNS_SRV.missingFor("The connect string '" + connectString + "'"));
+        }
         try {
-            ConnectStringParser parsed = new ConnectStringParser(connectString);
+            ConnectStringParser parsed = new ConnectStringParser(forClient(connectString));
             String chroot = parsed.getChrootPath();
             return new ConnectString(List.copyOf(parsed.getServerAddresses()), chroot == null ? "" : chroot, settings);
         } catch (IllegalArgumentException e) {
@@ -44,6 +47,16 @@ public final class ConnectString {
                             + e.getMessage(),
                     e);
         }
+    }
+
+    /** Whether the string names DNS SRV records instead of servers. */
+    static boolean isSrv(String connectString) {
+        return connectString.startsWith("dns-srv://");
+    }
+
+    /** Compat: since 3.10 the client rejects an empty string even if a provider chooses the servers. The root means the same. */
+    static String forClient(String connectString) {
+        return connectString.isBlank() ? "/" : connectString;
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.client;
 
+import io.matriarch.candidate.internal.FipsMode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -13,7 +14,6 @@ import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.X509Exception;
-import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
 /** Starts TLS with the settings of ZooKeeper's client, and explains why a handshake failed. */
@@ -45,10 +45,10 @@ public final class TlsHandshake {
                     enable(socket, protocols);
                 }
                 // Otherwise the trust manager of ZooKeeper's client verifies the host name.
-                boolean needsHostnameCheck = X509Util.getFipsMode(settings)
+                boolean needsHostnameCheck = FipsMode.isEnabled(names, settings)
                         || settings.getProperty(names.getSslTruststoreLocationProperty(), "")
                                 .isEmpty();
-                if (needsHostnameCheck && names.isServerHostnameVerificationEnabled(settings)) {
+                if (needsHostnameCheck && settings.getBoolean(names.getSslHostnameVerificationEnabledProperty(), true)) {
                     SSLParameters parameters = socket.getSSLParameters();
                     parameters.setEndpointIdentificationAlgorithm("HTTPS");
                     socket.setSSLParameters(parameters);

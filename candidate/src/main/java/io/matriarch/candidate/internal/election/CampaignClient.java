@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.election;
 
+import io.matriarch.candidate.internal.client.ClientFeature;
 import io.matriarch.candidate.internal.session.ChildLists;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionKeeper;
@@ -106,6 +107,10 @@ final class CampaignClient {
 
     void findOwn(CampaignEffect.FindOwn effect) {
         ZooKeeper client = keeper.client();
+        if (!ClientFeature.GET_EPHEMERALS.isAvailable()) {
+            deliver(client, new CampaignEvent.OwnFound(effect.generation(), Code.UNIMPLEMENTED, null));
+            return;
+        }
         AtomicInteger synced = sync(client);
         client.getEphemerals(
                 effect.pathPrefix(),

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.znode;
 
+import java.util.Objects;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Classifies and describes the result codes of requests. */
@@ -11,8 +12,11 @@ public final class ResultCodes {
 
     /** Maps a number to its code. An unknown number is treated as SYSTEMERROR. */
     public static Code codeOf(int number) {
-        Code code = Code.get(number);
-        return code == null ? Code.SYSTEMERROR : code;
+        try {
+            return Objects.requireNonNullElse(Code.get(number), Code.SYSTEMERROR);
+        } catch (IllegalArgumentException fromNewerServer) {
+            return Code.SYSTEMERROR;
+        }
     }
 
     /** Whether the connection or the session was lost. A separate event reports that, and the request's outcome is unknown. */
