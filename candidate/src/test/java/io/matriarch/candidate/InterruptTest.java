@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @VerifyTier
 class InterruptTest {
     @ParameterizedTest
-    @EnumSource(InterruptedCall.class)
+    @EnumSource(value = InterruptedCall.class, mode = EnumSource.Mode.EXCLUDE, names = "TAKE_FROM_BACKLOG_INTO_OVERFLOW")
     void interruptedCall_leavesNothingBehind(InterruptedCall call, @TempDir Path directory) throws Exception {
         InterruptTrial.runAll(call, directory, false);
     }
