@@ -22,7 +22,8 @@ class InterruptFaultsTest {
 
     @ParameterizedTest
     @EnumSource(InterruptedCall.class)
-    void interruptAndConnectionLoss_leavesNothingBehind(InterruptedCall call, @TempDir Path directory) throws Exception {
+    void interruptAndConnectionLoss_leavesNothingBehind(InterruptedCall call, @TempDir Path directory)
+            throws Exception {
         InterruptTrial.runAll(call, directory, true);
     }
 }

@@ -118,7 +118,10 @@ final class InterruptPoint {
                 if (frame.length < Math.max(length, Integer.BYTES) || (point != null && !point.pass(frame, now))) {
                     return;
                 }
-                out.write(ByteBuffer.allocate(Integer.BYTES + length).putInt(length).put(frame).array());
+                out.write(ByteBuffer.allocate(Integer.BYTES + length)
+                        .putInt(length)
+                        .put(frame)
+                        .array());
             }
         }
     }

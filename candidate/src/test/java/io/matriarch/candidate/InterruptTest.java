@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @VerifyTier
 class InterruptTest {
     @ParameterizedTest
-    @EnumSource(value = InterruptedCall.class, mode = EnumSource.Mode.EXCLUDE, names = "TAKE_FROM_BACKLOG_INTO_OVERFLOW")
+    @EnumSource(
+            value = InterruptedCall.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = "TAKE_FROM_BACKLOG_INTO_OVERFLOW")
     void interruptedCall_leavesNothingBehind(InterruptedCall call, @TempDir Path directory) throws Exception {
         InterruptTrial.runAll(call, directory, false);
     }

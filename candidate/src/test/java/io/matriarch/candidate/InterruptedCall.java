@@ -53,7 +53,9 @@ enum InterruptedCall {
                 rival.queue(root).add("item", new byte[0]);
                 trial.call(() -> victim.queue(root).remove("item"));
             }
-            case READS -> trial.call(() -> List.of(victim.queue(root).size(), victim.counter(root).get(), victim.jobRuns(root)));
+            case READS ->
+                trial.call(() ->
+                        List.of(victim.queue(root).size(), victim.counter(root).get(), victim.jobRuns(root)));
             case COUNTER -> {
                 long added = trial.call(() -> victim.counter(root).add(1)).orElse(0L);
                 assertThat(victim.counter(root).add(1)).isBetween(added + 1, 2L);
@@ -64,8 +66,11 @@ enum InterruptedCall {
                 trial.acquire(() -> victim.lock(root).tryAcquire(SHORT));
                 held.close();
             }
-            case READ_LOCK -> trial.acquire(() -> victim.readWriteLock(root).readLock().tryAcquire(LONG));
-            case MULTI_LOCK -> trial.acquire(() -> victim.multiLock(List.of(root + "/a", root + "/b")).tryAcquire(LONG));
+            case READ_LOCK ->
+                trial.acquire(() -> victim.readWriteLock(root).readLock().tryAcquire(LONG));
+            case MULTI_LOCK ->
+                trial.acquire(() ->
+                        victim.multiLock(List.of(root + "/a", root + "/b")).tryAcquire(LONG));
             case SEMAPHORE -> trial.acquire(() -> victim.semaphore(root, 1).tryAcquire(LONG));
             case FULL_SEMAPHORE -> {
                 HeldLock held = rival.semaphore(root, 1).tryAcquire(LONG).orElseThrow();
@@ -78,18 +83,20 @@ enum InterruptedCall {
                     assertThat(party.leave(LONG)).isTrue();
                 }
             }
-            case ENTER_INCOMPLETE_BARRIER -> trial.call(() -> victim.barrier(root, 2).enter(SHORT));
+            case ENTER_INCOMPLETE_BARRIER ->
+                trial.call(() -> victim.barrier(root, 2).enter(SHORT));
             case LEAVE_BARRIER -> {
                 Barrier party = victim.barrier(root, 1);
                 assertThat(party.enter(LONG)).isTrue();
                 trial.call(() -> party.leave(LONG));
             }
             case ELECTION -> election(trial);
-            case TREE_WATCH -> trial.call(() -> {
-                try (TreeWatch watch = victim.watchTree(root, event -> {})) {
-                    return watch.awaitComplete(LONG);
-                }
-            });
+            case TREE_WATCH ->
+                trial.call(() -> {
+                    try (TreeWatch watch = victim.watchTree(root, event -> {})) {
+                        return watch.awaitComplete(LONG);
+                    }
+                });
         }
     }
 
@@ -100,7 +107,8 @@ enum InterruptedCall {
         for (int i = 0; i < earlierDeliveries; i++) {
             queue.take(LONG).orElseThrow().close();
         }
-        boolean isDelivered = trial.acquire(() -> trial.victim().queue(trial.root()).take(LONG));
+        boolean isDelivered =
+                trial.acquire(() -> trial.victim().queue(trial.root()).take(LONG));
 
         WorkQueue.Item item = queue.take(LONG).orElseThrow();
         assertThat(item.deliveries()).as("deliveries").isEqualTo(earlierDeliveries + (isDelivered ? 2 : 1));

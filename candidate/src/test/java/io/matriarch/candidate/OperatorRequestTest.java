@@ -1,5 +1,8 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.matriarch.candidate.internal.znode.HandoverRequest;
 import io.matriarch.candidate.internal.znode.JobControl;
 import io.matriarch.candidate.internal.znode.LeaderRecord;
@@ -24,8 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.matriarch.harness.await.Await.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The candidates' side of an operator's requests. The tests set the clock of jobs. */
 @Timeout(90)
@@ -79,7 +80,8 @@ class OperatorRequestTest extends TwoSessions {
                 .filter(record -> leadership.path().equals("/race/" + record.candidate()))
                 .isPresent());
 
-        assertThat(ProcessIdentity.inName(leadership.path()).map(ProcessIdentity::pid)).contains(ProcessHandle.current().pid());
+        assertThat(ProcessIdentity.inName(leadership.path()).map(ProcessIdentity::pid))
+                .contains(ProcessHandle.current().pid());
         assertThat(operator.getData(leadership.path(), false, null)).isEmpty();
         assertThat(operator.getData("/used", false, null)).containsExactly(1);
     }
@@ -89,7 +91,9 @@ class OperatorRequestTest extends TwoSessions {
         Leadership first = one.candidacy("/race")
                 .whileLeading(leadership -> started.await())
                 .drain(leadership -> block())
-                .start().nextLeadership().get();
+                .start()
+                .nextLeadership()
+                .get();
         join(2);
         Candidacy third = join(3);
         String forAnother = askToStepDown("/race", 1, OptionalLong.empty());
@@ -112,7 +116,11 @@ class OperatorRequestTest extends TwoSessions {
 
     @Test
     void successorThatLeavesDuringTheDrain_isReplacedByTheNextInTheQueue() throws Exception {
-        one.candidacy("/race").drain(leadership -> block()).start().nextLeadership().get();
+        one.candidacy("/race")
+                .drain(leadership -> block())
+                .start()
+                .nextLeadership()
+                .get();
         Candidacy second = join(2);
         Candidacy third = join(3);
         askToStepDown("/race", 0, OptionalLong.of(2));
@@ -155,7 +163,9 @@ class OperatorRequestTest extends TwoSessions {
         now = minute(180);
         assertThat(runs.take()).isEqualTo(minute(180));
         assertThat(job.runs()).extracting(JobRun::isManual).containsExactly(false, false, true, false);
-        assertThat(job.runs()).extracting(JobRun::instanceName).containsOnly(ProcessIdentity.current().toString());
+        assertThat(job.runs())
+                .extracting(JobRun::instanceName)
+                .containsOnly(ProcessIdentity.current().toString());
     }
 
     @Test
@@ -168,7 +178,8 @@ class OperatorRequestTest extends TwoSessions {
         assertThat(runs.take()).isEqualTo(minute(10));
 
         now = minute(150);
-        await().until(() -> new String(operator.getData("/job/next", false, null), StandardCharsets.UTF_8).endsWith(minute(180).toString()));
+        await().until(() -> new String(operator.getData("/job/next", false, null), StandardCharsets.UTF_8)
+                .endsWith(minute(180).toString()));
         job.close();
         operator.delete(paused, -1);
         hourly(two);

@@ -215,7 +215,8 @@ class RollingDeploymentTest {
         Candidate chosen = earlier.joinElection(path, "chosen", 0);
         awaitChildren(path, 3);
         List<String> names = candidates();
-        assertThat(ProcessIdentity.inName(names.get(0)).map(ProcessIdentity::pid)).contains(ProcessHandle.current().pid());
+        assertThat(ProcessIdentity.inName(names.get(0)).map(ProcessIdentity::pid))
+                .contains(ProcessHandle.current().pid());
         assertThat(ProcessIdentity.inName(names.get(2))).isEmpty();
         await().until(this::recordedLeader, names.get(0)::equals);
         awaitValue(followed, "new");
@@ -247,7 +248,9 @@ class RollingDeploymentTest {
     }
 
     private String recordedLeader() throws Exception {
-        return LeaderRecord.parse(observer.getData(path, false, null)).map(LeaderRecord::candidate).orElse("");
+        return LeaderRecord.parse(observer.getData(path, false, null))
+                .map(LeaderRecord::candidate)
+                .orElse("");
     }
 
     /** Creates an operator's znode, and returns its path. */
@@ -503,7 +506,8 @@ class RollingDeploymentTest {
         await().until(() -> !byNew.isEmpty());
         Instant manual = byNew.get(0);
         Instant skipped = manual.plus(PERIOD.multipliedBy(3));
-        await().until(() -> JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8)).isAfter(skipped));
+        await().until(() -> JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8))
+                .isAfter(skipped));
         paused.close();
         assertThat(byNew).containsExactly(manual);
 

@@ -1,5 +1,8 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.matriarch.harness.proxy.ClientProxy;
 import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.junit.VerifyTier;
@@ -25,8 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static io.matriarch.harness.await.Await.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A lease survives any minority of silent servers. Each proxy stands for one server of an ensemble. */
 @Timeout(120)
@@ -53,12 +54,17 @@ class ServerLossTest {
         for (int i = 0; i < servers; i++) {
             proxies.add(new TcpProxy(server.port()));
         }
-        return ElectionSession.builder(proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(",")))
+        return ElectionSession.builder(
+                        proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(",")))
                 .sessionTimeout(SESSION_TIMEOUT);
     }
 
     private Leadership lead(ElectionSession session) throws Exception {
-        Leadership leadership = session.candidacy("/race").listener(events::add).start().nextLeadership().get();
+        Leadership leadership = session.candidacy("/race")
+                .listener(events::add)
+                .start()
+                .nextLeadership()
+                .get();
         // Only after the first renewal is the next one a full interval away, which leaves the least time.
         assertRenewed(leadership);
         return leadership;
@@ -67,7 +73,8 @@ class ServerLossTest {
     /** Waits for a confirmation that is sent from now on, or for the end of the lease. */
     private static void assertRenewed(Leadership leadership) {
         long latestEndNanos = System.nanoTime() + SESSION_TIMEOUT.toNanos() / 2;
-        await().until(() -> !leadership.isCurrent() || System.nanoTime() + leadership.remaining().toNanos() - latestEndNanos > 0);
+        await().until(() -> !leadership.isCurrent()
+                || System.nanoTime() + leadership.remaining().toNanos() - latestEndNanos > 0);
         assertThat(leadership.isCurrent()).as("the lease is valid").isTrue();
     }
 
@@ -77,13 +84,17 @@ class ServerLossTest {
         ElectionSession.Builder builder = through(3);
         try (ElectionSession session = (hasFactory ? builder.clientFactory(ZooKeeper::new) : builder).start()) {
             Leadership leadership = lead(session);
-            TcpProxy used = proxies.stream().filter(proxy -> proxy.lastSentNanos() != 0).findFirst().orElseThrow();
+            TcpProxy used = proxies.stream()
+                    .filter(proxy -> proxy.lastSentNanos() != 0)
+                    .findFirst()
+                    .orElseThrow();
 
             used.dropTraffic();
 
             assertRenewed(leadership);
-            await().until(() -> events.stream().anyMatch(event ->
-                    event instanceof CandidacyEvent.Warning warning && warning.message().contains(used.connectString())));
+            await().until(() -> events.stream()
+                    .anyMatch(event -> event instanceof CandidacyEvent.Warning warning
+                            && warning.message().contains(used.connectString())));
         }
     }
 
@@ -125,13 +136,16 @@ class ServerLossTest {
     void secondServer_thatAcceptsTheSessionButCommitsNothing_isLeftInTime() throws Exception {
         CompletableFuture<ClientProxy.Cut> healed = new CompletableFuture<>();
         try (ClientProxy proxy = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(proxy.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+                ElectionSession session = ElectionSession.builder(proxy.connectString())
+                        .sessionTimeout(SESSION_TIMEOUT)
+                        .start()) {
             Leadership leadership = lead(session);
             AtomicInteger writes = new AtomicInteger();
 
             // A request that is held also holds the rest of its connection.
-            proxy.intercept(request ->
-                    request.operation() == OpCode.multi && writes.incrementAndGet() <= 2 ? healed.join() : ClientProxy.Cut.NONE);
+            proxy.intercept(request -> request.operation() == OpCode.multi && writes.incrementAndGet() <= 2
+                    ? healed.join()
+                    : ClientProxy.Cut.NONE);
 
             assertRenewed(leadership);
         } finally {
@@ -142,7 +156,9 @@ class ServerLossTest {
     @Test
     void ensembleThatIsSlowEverywhere_costsOneMoveAndNoLease() throws Exception {
         try (ClientProxy slow = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(slow.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+                ElectionSession session = ElectionSession.builder(slow.connectString())
+                        .sessionTimeout(SESSION_TIMEOUT)
+                        .start()) {
             Leadership leadership = lead(session);
             await().until(() -> server.watchedPaths("/race").contains("/race")); // the leader's record has been sent
             AtomicInteger connects = new AtomicInteger();
@@ -184,7 +200,9 @@ class ServerLossTest {
 
         @Override
         public InetSocketAddress next(long spinDelay) {
-            return new InetSocketAddress(InetAddress.getLoopbackAddress(), proxies.get(attempts++ % proxies.size()).port());
+            return new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(),
+                    proxies.get(attempts++ % proxies.size()).port());
         }
 
         @Override

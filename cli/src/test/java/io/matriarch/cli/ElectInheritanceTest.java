@@ -73,7 +73,9 @@ class ElectInheritanceTest {
 
     @Test
     void aPipeIsPassedOn_andADescriptorThatCannotBeIsReported() throws IOException {
-        String output = run("installation", "mkfifo fifo; echo piped | \"$@\" sh -c 'cat <&5 >&6' 5<&0 < /dev/null 6> copy 8<> fifo");
+        String output = run(
+                "installation",
+                "mkfifo fifo; echo piped | \"$@\" sh -c 'cat <&5 >&6' 5<&0 < /dev/null 6> copy 8<> fifo");
         assertThat(directory.resolve("copy")).hasContent("piped");
         assertThat(output).contains("descriptor 8", "fifo");
     }

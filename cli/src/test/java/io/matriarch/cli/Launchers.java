@@ -20,7 +20,8 @@ final class Launchers {
         Files.copy(Path.of("../bin/matriarch"), place(directory, "bin/checkout"));
         Files.copy(Path.of("../dist/src/bin/matriarch"), place(directory, "bin/installation"));
         for (String link : List.of("libexec", "dist/src/libexec")) {
-            Files.createSymbolicLink(place(directory, link), Path.of("../dist/src/libexec").toAbsolutePath());
+            Files.createSymbolicLink(
+                    place(directory, link), Path.of("../dist/src/libexec").toAbsolutePath());
         }
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -25,11 +25,13 @@ import org.junit.jupiter.api.Timeout;
 class ConsoleLeaderRequestsTest {
     private static final String[] ANN = {Api.CREDENTIALS, "digest:ann:secret"};
 
-    private static String send(RunningConsole console, String method, String query, int status, String... headers) throws Exception {
+    private static String send(RunningConsole console, String method, String query, int status, String... headers)
+            throws Exception {
         HttpResponse<String> response = console.send(method, "/api/v1" + query, "", headers);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         if (status == 200 || status == 409) {
-            assertThat(new OpenApiCheck(console.get("openapi.json")).problemsOf(query, response.body())).isEmpty();
+            assertThat(new OpenApiCheck(console.get("openapi.json")).problemsOf(query, response.body()))
+                    .isEmpty();
         }
         return response.body();
     }
@@ -56,12 +58,18 @@ class ConsoleLeaderRequestsTest {
             }
             send(console, "POST", "/leader/run", 400, ANN);
             send(console, "POST", "/leader/step-down?path=/report&forMillis=-1", 400, ANN);
-            assertThat(send(console, "POST", "/leader/step-down?path=/report&leader=former", 409, ANN)).contains("REFUSED");
+            assertThat(send(console, "POST", "/leader/step-down?path=/report&leader=former", 409, ANN))
+                    .contains("REFUSED");
             assertThat(send(console, "GET", "/candidates?path=/report/instances", 200, ANN))
-                    .contains("\"manual\":true", "\"pid\":" + ProcessHandle.current().pid())
+                    .contains(
+                            "\"manual\":true",
+                            "\"pid\":" + ProcessHandle.current().pid())
                     .containsPattern("\"pausedSinceMillis\":\\d");
-            assertThat(send(console, "GET", "/candidates", 200, ANN)).containsOnlyOnce("\"path\":\"/report/instances\"");
-            assertThat(send(console, "GET", "/candidates", 200)).contains("\"unreadable\":1").doesNotContain("report");
+            assertThat(send(console, "GET", "/candidates", 200, ANN))
+                    .containsOnlyOnce("\"path\":\"/report/instances\"");
+            assertThat(send(console, "GET", "/candidates", 200))
+                    .contains("\"unreadable\":1")
+                    .doesNotContain("report");
         }
     }
 
@@ -74,11 +82,14 @@ class ConsoleLeaderRequestsTest {
                 ACL noDelete = new ACL(ZooDefs.Perms.READ | ZooDefs.Perms.CREATE, Ids.ANYONE_ID_UNSAFE);
                 client.create("/frozen", null, new ArrayList<>(List.of(noDelete)), CreateMode.PERSISTENT);
                 for (int i = 0; i < 2; i++) {
-                    client.create("/frozen/_c_a-1@a-candidate-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+                    client.create(
+                            "/frozen/_c_a-1@a-candidate-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
                 }
-                assertThat(send(console, "POST", "/leader/step-down?path=/frozen&timeoutMillis=1", 409)).contains("UNKNOWN", "NOAUTH");
+                assertThat(send(console, "POST", "/leader/step-down?path=/frozen&timeoutMillis=1", 409))
+                        .contains("UNKNOWN", "NOAUTH");
                 // These reads keep the pooled session open.
-                await().until(() -> console.get("znode?path=/frozen").path("children").asInt() == 2);
+                await().until(() ->
+                        console.get("znode?path=/frozen").path("children").asInt() == 2);
             } finally {
                 client.close();
             }

@@ -45,7 +45,9 @@ final class OpenApiCheck {
         String asked = query.replaceFirst("\\?.*", "");
         for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
             if (asked.matches(path.getKey().replaceAll("\\{\\w+}", "[^/]+"))) {
-                JsonNode schema = path.getValue().path(path.getValue().has("get") ? "get" : "post").at("/responses/200/content/application~1json/schema");
+                JsonNode schema = path.getValue()
+                        .path(path.getValue().has("get") ? "get" : "post")
+                        .at("/responses/200/content/application~1json/schema");
                 return problems(asked, schema, new JsonMapper().readTree(answer));
             }
         }

@@ -4,7 +4,6 @@ import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.internal.job.ZonedTimes;
 import java.time.Instant;
 import java.time.ZoneId;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 

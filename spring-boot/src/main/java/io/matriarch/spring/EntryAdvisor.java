@@ -13,7 +13,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.scheduling.annotation.Async;
 
 /**
  * The first advisor of a guarded bean. Only the caller's thread shows where a call comes from, and with {@code @Async} the

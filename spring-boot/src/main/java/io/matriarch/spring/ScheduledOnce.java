@@ -6,7 +6,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Runs a method once for each scheduled time, on one of the application's instances. Use it instead of {@code @Scheduled}.

@@ -1,7 +1,6 @@
 package io.matriarch.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.junit.VerifyTier;

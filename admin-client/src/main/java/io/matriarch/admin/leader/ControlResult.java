@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param message whole sentences, which may contain text from znodes
  * @param leader the first candidate when the election was last read
  */
-public record ControlResult(Outcome outcome, String message, List<String> warnings, @Nullable CandidateZnode leader) {
+public record ControlResult(
+        Outcome outcome,
+        String message,
+        List<String> warnings,
+        @Nullable CandidateZnode leader) {
     /** The effect of a request. */
     public enum Outcome {
         /** The requested state was reached. */

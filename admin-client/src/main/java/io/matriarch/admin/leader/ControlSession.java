@@ -61,7 +61,9 @@ final class ControlSession {
             try {
                 return call.send();
             } catch (KeeperException e) {
-                if (!isReplyLost(e) || !client.getState().isAlive() || elapsedMillis() - firstMillis > client.getSessionTimeout()) {
+                if (!isReplyLost(e)
+                        || !client.getState().isAlive()
+                        || elapsedMillis() - firstMillis > client.getSessionTimeout()) {
                     throw e;
                 }
                 progress.show(() -> "Reconnecting to the servers.");

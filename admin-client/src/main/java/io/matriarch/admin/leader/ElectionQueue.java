@@ -27,14 +27,15 @@ public record ElectionQueue(String path, List<String> names, List<CandidateZnode
     public interface Selection {
         Selection ALL = (path, names) -> names;
         Selection LEADER = (path, names) -> names.subList(0, 1);
-        Selection LEADER_AND_NEXT = (path, names) ->
-                Stream.concat(Stream.of(names.get(0)), nextAmong(names).stream()).toList();
+        Selection LEADER_AND_NEXT = (path, names) -> Stream.concat(Stream.of(names.get(0)), nextAmong(names).stream())
+                .toList();
 
         /** Returns the first of {@code names}, which is never empty, and any others in their order. */
         List<String> of(String path, List<String> names);
     }
 
-    private record Response(String name, Code code, @Nullable CandidateZnode candidate) {}
+    private record Response(
+            String name, Code code, @Nullable CandidateZnode candidate) {}
 
     public static ElectionQueue empty(String path) {
         return new ElectionQueue(path, List.of(), List.of());
@@ -109,7 +110,8 @@ public record ElectionQueue(String path, List<String> names, List<CandidateZnode
     }
 
     private static Optional<String> nextAmong(List<String> names) {
-        return Optional.ofNullable(Contenders.of(names.stream().skip(1).toList()).preferredTo(-1));
+        return Optional.ofNullable(
+                Contenders.of(names.stream().skip(1).toList()).preferredTo(-1));
     }
 
     /** As {@link CandidateZnode#label}, also for a candidate that was not read. */

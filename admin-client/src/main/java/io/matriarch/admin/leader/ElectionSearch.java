@@ -53,7 +53,9 @@ public record ElectionSearch(List<String> paths, List<String> unreadable, boolea
                     found.add(children.parent());
                 }
                 int taken = Math.min(room, children.first().size());
-                children.first().subList(0, taken).forEach(name -> waiting.add(ZnodePath.childOf(children.parent(), name)));
+                children.first()
+                        .subList(0, taken)
+                        .forEach(name -> waiting.add(ZnodePath.childOf(children.parent(), name)));
                 room -= taken;
                 isComplete &= taken == children.count();
             }
@@ -77,7 +79,12 @@ public record ElectionSearch(List<String> paths, List<String> unreadable, boolea
             List<String> others = names.stream()
                     .filter(name -> !own.contains(name) && !(parent.equals("/") && name.equals("zookeeper")))
                     .toList();
-            return new Children(parent, code, !own.isEmpty(), others.size(), others.stream().sorted().limit(limit).toList());
+            return new Children(
+                    parent,
+                    code,
+                    !own.isEmpty(),
+                    others.size(),
+                    others.stream().sorted().limit(limit).toList());
         }
     }
 

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param leaderSince by the leader's clock; null if the leader has not recorded it
  * @param job null unless the candidates are the instances of a scheduled job
  */
-public record ElectionState(ElectionQueue queue, @Nullable Instant leaderSince, @Nullable JobState job) {
+public record ElectionState(
+        ElectionQueue queue,
+        @Nullable Instant leaderSince,
+        @Nullable JobState job) {
     /**
      * Reads an election.
      *
@@ -49,7 +52,8 @@ public record ElectionState(ElectionQueue queue, @Nullable Instant leaderSince, 
                 return read(client, path, selection, watcher);
             } catch (KeeperException.NoNodeException e) {
                 if (client.exists(path, watcher) == null) {
-                    return new ElectionState(ElectionQueue.empty(path), null, JobState.ofElection(client, path, watcher));
+                    return new ElectionState(
+                            ElectionQueue.empty(path), null, JobState.ofElection(client, path, watcher));
                 }
             }
         }
@@ -78,8 +82,8 @@ public record ElectionState(ElectionQueue queue, @Nullable Instant leaderSince, 
             return null;
         }
         String reason = ZnodeNaming.of(leader.name()).map(ElectionState::reason).orElse("it uses another library");
-        return "The leader, " + leader.label() + " (session " + Hex.of(leader.stat().getEphemeralOwner())
-                + "), does not accept requests: " + reason + ".";
+        return "The leader, " + leader.label() + " (session "
+                + Hex.of(leader.stat().getEphemeralOwner()) + "), does not accept requests: " + reason + ".";
     }
 
     private static String reason(ZnodeNaming naming) {
@@ -89,7 +93,8 @@ public record ElectionState(ElectionQueue queue, @Nullable Instant leaderSince, 
             case CURATOR_LATCH -> "it uses Curator's LeaderLatch or " + older;
             case CURATOR_MUTEX -> "it holds a lock, or uses Curator's LeaderSelector or " + older;
             case KAZOO -> "it holds a lock, or uses kazoo or " + older;
-            case MESOS -> "it is a Mesos master, uses " + older + ", or could not record itself in the election's znode";
+            case MESOS ->
+                "it is a Mesos master, uses " + older + ", or could not record itself in the election's znode";
             case MEMBER -> "it is only the first member of a group";
             case READ, WRITE, CURATOR_READ, CURATOR_WRITE, CURATOR_LEASE, KAZOO_READ ->
                 "it holds a lock, which only the holder can release";

@@ -60,19 +60,25 @@ final class JobRequests {
         do {
             for (JobRun run : session.history(job).runs()) {
                 if (run.isManual() && !known.contains(run.due())) {
-                    String ended = run.outcome() == JobRun.Outcome.RUNNING ? "" : " Outcome: " + RunHistory.outcome(run) + ".";
-                    return session.result(Outcome.DONE, "A manual run of " + job.path() + " started in " + run.instanceName() + "." + ended);
+                    String ended =
+                            run.outcome() == JobRun.Outcome.RUNNING ? "" : " Outcome: " + RunHistory.outcome(run) + ".";
+                    return session.result(
+                            Outcome.DONE,
+                            "A manual run of " + job.path() + " started in " + run.instanceName() + "." + ended);
                 }
             }
         } while (session.awaitPoll("Waiting for the run to start."));
-        return request.unfinished(stage, "The leader has not recorded the run yet. Check the job's runs before you try again.");
+        return request.unfinished(
+                stage, "The leader has not recorded the run yet. Check the job's runs before you try again.");
     }
 
     private String whyNotAccepted() throws KeeperException, InterruptedException {
         try {
             CandidateZnode leader = RequestRefusedException.requireOperableLeader(session.read());
-            return session.history(job).inProgress().orElse(
-                    "The leader, " + leader.label() + ", may be unresponsive, or not allowed to delete the request.");
+            return session.history(job)
+                    .inProgress()
+                    .orElse("The leader, " + leader.label()
+                            + ", may be unresponsive, or not allowed to delete the request.");
         } catch (RequestRefusedException e) {
             return String.valueOf(e.getMessage());
         }
@@ -81,22 +87,29 @@ final class JobRequests {
     ControlResult pause() throws RequestRefusedException, KeeperException, InterruptedException {
         List<Op> ops = new ArrayList<>();
         if (before.queue().leader() != null) {
-            ops.add(Op.check(RequestRefusedException.requireOperableLeader(before).path(), -1));
+            ops.add(Op.check(
+                    RequestRefusedException.requireOperableLeader(before).path(), -1));
         }
         ops.add(Op.create(pausedPath(), new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT));
         warnOfOlderInstances();
-        String running = session.history(job).inProgress().map(text -> " " + text + " It is not interrupted.").orElse("");
+        String running = session.history(job)
+                .inProgress()
+                .map(text -> " " + text + " It is not interrupted.")
+                .orElse("");
         return write(ops, true, (job.pausedSince() == null ? " is paused." : " was already paused.") + running);
     }
 
     private void warnOfOlderInstances() throws KeeperException, InterruptedException {
         ElectionQueue queue = before.queue();
-        List<String> older = queue.names().stream().filter(name -> ProcessIdentity.inName(name).isEmpty()).toList();
+        List<String> older = queue.names().stream()
+                .filter(name -> ProcessIdentity.inName(name).isEmpty())
+                .toList();
         for (String name : older.subList(0, Math.min(older.size(), MAX_LISTED))) {
             String label = session.retrying(() -> Optional.ofNullable(queue.readCandidate(session.client(), name)))
                     .map(CandidateZnode::label)
                     .orElse(name);
-            session.warn("A waiting instance, " + label + ", uses an older library. It ignores the pause if it becomes the leader.");
+            session.warn("A waiting instance, " + label
+                    + ", uses an older library. It ignores the pause if it becomes the leader.");
         }
         if (older.size() > MAX_LISTED) {
             session.warn("In total, " + older.size() + " instances use an older library.");
@@ -106,9 +119,12 @@ final class JobRequests {
     /** Works with any leader, so that a pause can always be lifted. */
     ControlResult resume() throws RequestRefusedException, KeeperException, InterruptedException {
         if (job.pausedSince() != null && before.queue().leader() == null) {
-            session.warn("The job has no instances. The times since the last one stopped count as missed, and may still run.");
+            session.warn(
+                    "The job has no instances. The times since the last one stopped count as missed, and may still run.");
         }
-        return write(List.of(Op.delete(pausedPath(), -1)), false,
+        return write(
+                List.of(Op.delete(pausedPath(), -1)),
+                false,
                 job.pausedSince() == null ? " was not paused." : " continues at its next scheduled time.");
     }
 
@@ -127,7 +143,8 @@ final class JobRequests {
             if (!ControlSession.isReplyLost(e)) {
                 throw KeeperException.create(e.code(), pausedPath());
             }
-            return session.result(Outcome.UNKNOWN, "The connection was lost, so the job may or may not be paused. Try again.");
+            return session.result(
+                    Outcome.UNKNOWN, "The connection was lost, so the job may or may not be paused. Try again.");
         }
     }
 

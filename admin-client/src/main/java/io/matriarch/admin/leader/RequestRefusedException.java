@@ -20,7 +20,8 @@ final class RequestRefusedException extends Exception {
         CandidateZnode leader = state.queue().leader();
         String obstacle = state.obstacle();
         if (leader == null) {
-            throw new RequestRefusedException("There are no candidates under " + state.queue().path() + ".");
+            throw new RequestRefusedException(
+                    "There are no candidates under " + state.queue().path() + ".");
         } else if (obstacle != null) {
             throw new RequestRefusedException(obstacle);
         }

@@ -57,10 +57,13 @@ final class RequestZnode {
     }
 
     /** Returns false if the reply was lost. */
-    private boolean create(CandidateZnode leader) throws RequestRefusedException, KeeperException, InterruptedException {
+    private boolean create(CandidateZnode leader)
+            throws RequestRefusedException, KeeperException, InterruptedException {
         try {
-            session.client().multi(List.of(
-                    Op.check(leader.path(), -1), Op.create(path, new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL)));
+            session.client()
+                    .multi(List.of(
+                            Op.check(leader.path(), -1),
+                            Op.create(path, new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL)));
             return true;
         } catch (KeeperException.NoNodeException e) {
             throw RequestRefusedException.leaderChanged();
@@ -90,11 +93,14 @@ final class RequestZnode {
 
     /** Another operator may have created a znode with the same name since. */
     private boolean isStored() throws KeeperException, InterruptedException {
-        return session.stat(path).filter(stat -> stat.getEphemeralOwner() == session.client().getSessionId()).isPresent();
+        return session.stat(path)
+                .filter(stat -> stat.getEphemeralOwner() == session.client().getSessionId())
+                .isPresent();
     }
 
     /** Waits for the leader. Withdraws the request after the deadline, or when it is obsolete. */
-    Stage awaitAcceptance(ControlSession.Call<Boolean> isObsolete, String status) throws KeeperException, InterruptedException {
+    Stage awaitAcceptance(ControlSession.Call<Boolean> isObsolete, String status)
+            throws KeeperException, InterruptedException {
         while (isStored()) {
             if (isObsolete.send() || !session.awaitPoll(status)) {
                 return withdraw();
@@ -123,12 +129,15 @@ final class RequestZnode {
     ControlResult unfinished(Stage stage, String detail) {
         return switch (stage) {
             case ACCEPTED -> session.result(Outcome.ACCEPTED, "The request was accepted. " + detail);
-            case WITHDRAWN -> session.result(
-                    Outcome.WITHDRAWN,
-                    "Nothing happened: the request was not accepted within " + session.timeoutText() + ", and was withdrawn. " + detail);
-            case STORED, UNCERTAIN -> session.result(
-                    Outcome.UNKNOWN,
-                    "A reply was lost, so the leader may or may not have accepted the request. Check before you try again.");
+            case WITHDRAWN ->
+                session.result(
+                        Outcome.WITHDRAWN,
+                        "Nothing happened: the request was not accepted within " + session.timeoutText()
+                                + ", and was withdrawn. " + detail);
+            case STORED, UNCERTAIN ->
+                session.result(
+                        Outcome.UNKNOWN,
+                        "A reply was lost, so the leader may or may not have accepted the request. Check before you try again.");
         };
     }
 }

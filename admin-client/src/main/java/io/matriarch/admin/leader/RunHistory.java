@@ -37,7 +37,10 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
                 }
             }
             List<JobRun> runs = parse(client, path, watcher).stream()
-                    .map(run -> reported.stream().filter(JobRuns.sameAttemptAs(run)).findFirst().orElse(run))
+                    .map(run -> reported.stream()
+                            .filter(JobRuns.sameAttemptAs(run))
+                            .findFirst()
+                            .orElse(run))
                     .toList();
             return new RunHistory(runs, null);
         } catch (KeeperException.NoNodeException e) {
@@ -90,6 +93,8 @@ public record RunHistory(List<JobRun> runs, @Nullable String problem) {
     }
 
     public static String outcome(JobRun run) {
-        return run.outcome() == JobRun.Outcome.LEFT ? "abandoned" : run.outcome().name().toLowerCase(Locale.ROOT);
+        return run.outcome() == JobRun.Outcome.LEFT
+                ? "abandoned"
+                : run.outcome().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -41,7 +41,9 @@ final class StepDown {
         }
         checkSuccessor(successor);
         HandoverRequest handover = new HandoverRequest(
-                leader.sequence(), successor == null ? OptionalLong.empty() : OptionalLong.of(SequenceNumber.of(successor)), rest);
+                leader.sequence(),
+                successor == null ? OptionalLong.empty() : OptionalLong.of(SequenceNumber.of(successor)),
+                rest);
         RequestZnode request = new RequestZnode(session, before.queue().path(), handover.name());
         return request.submit(leader, stage -> follow(request, stage, successor));
     }
@@ -60,7 +62,8 @@ final class StepDown {
             }
         }
         if (matches.isEmpty()) {
-            throw new RequestRefusedException("No candidate matches '" + to + "'. Use one of: " + choices(queue.names()) + ".");
+            throw new RequestRefusedException(
+                    "No candidate matches '" + to + "'. Use one of: " + choices(queue.names()) + ".");
         } else if (matches.size() > 1) {
             throw new RequestRefusedException(
                     "'" + to + "' matches " + matches.size() + " candidates. Use one of: " + choices(matches) + ".");
@@ -77,15 +80,20 @@ final class StepDown {
     /** Reads one candidate at a time, because each can hold a megabyte. */
     private boolean hasData(String name, String to) throws KeeperException {
         CandidateZnode candidate = before.queue().readCandidate(session.client(), name);
-        return candidate != null && !to.isEmpty() && Arrays.equals(candidate.data().toByteArray(), to.getBytes(StandardCharsets.UTF_8));
+        return candidate != null
+                && !to.isEmpty()
+                && Arrays.equals(candidate.data().toByteArray(), to.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String shortName(String name) {
-        return ProcessIdentity.inName(name).map(process -> process.pid() + "@" + process.host()).orElse(name);
+        return ProcessIdentity.inName(name)
+                .map(process -> process.pid() + "@" + process.host())
+                .orElse(name);
     }
 
     private static String choices(List<String> names) {
-        List<String> shortNames = names.stream().map(StepDown::shortName).distinct().toList();
+        List<String> shortNames =
+                names.stream().map(StepDown::shortName).distinct().toList();
         List<String> unique = shortNames.size() == names.size() ? shortNames : names;
         return unique.size() <= MAX_LISTED
                 ? String.join(", ", unique)
@@ -94,56 +102,74 @@ final class StepDown {
 
     private void checkSuccessor(@Nullable String successor) throws RequestRefusedException {
         ElectionQueue queue = before.queue();
-        String next = queue.next().orElseThrow(() -> new RequestRefusedException(
-                "The leader, " + leader.label() + ", is the only candidate. Start another instance first."));
+        String next = queue.next()
+                .orElseThrow(() -> new RequestRefusedException(
+                        "The leader, " + leader.label() + ", is the only candidate. Start another instance first."));
         String chosen = successor == null ? next : successor;
         int priority = ZnodeNaming.priorityOf(chosen);
         if (ZnodeNaming.priorityOf(next) > priority) {
-            throw new RequestRefusedException("The successor has priority " + priority + " and would yield to " + queue.labelOf(next)
-                    + ", which has priority " + ZnodeNaming.priorityOf(next) + ". Choose that candidate, or stop it first.");
+            throw new RequestRefusedException("The successor has priority " + priority + " and would yield to "
+                    + queue.labelOf(next) + ", which has priority " + ZnodeNaming.priorityOf(next)
+                    + ". Choose that candidate, or stop it first.");
         }
         JobState job = before.job();
         if (job == null && leader.priority() > priority) {
-            session.warn("If the successor is preemptible, " + leader.label() + " leads again when it rejoins: its priority is higher.");
-        } else if (job != null && job.pausedSince() != null && ProcessIdentity.inName(chosen).isEmpty()) {
-            session.warn("The job is paused, but " + queue.labelOf(chosen) + " uses an older library and ignores the pause.");
+            session.warn("If the successor is preemptible, " + leader.label()
+                    + " leads again when it rejoins: its priority is higher.");
+        } else if (job != null
+                && job.pausedSince() != null
+                && ProcessIdentity.inName(chosen).isEmpty()) {
+            session.warn("The job is paused, but " + queue.labelOf(chosen)
+                    + " uses an older library and ignores the pause.");
         }
     }
 
     private ControlResult follow(RequestZnode request, Stage submitted, @Nullable String successor)
             throws KeeperException, InterruptedException {
         Stage stage = submitted == Stage.STORED
-                ? request.awaitAcceptance(() -> session.stat(leader.path()).isEmpty(), "Waiting for the leader to accept the request.")
+                ? request.awaitAcceptance(
+                        () -> session.stat(leader.path()).isEmpty(), "Waiting for the leader to accept the request.")
                 : submitted;
         while (true) {
             ElectionState now = session.read();
             CandidateZnode first = now.queue().leader();
             if (first != null && first.name().equals(leader.name())) {
                 if (stage == Stage.WITHDRAWN) {
-                    return request.unfinished(stage, "The leader, " + leader.label()
-                            + ", may be unresponsive, draining after an earlier request, or not allowed to delete the request."
-                            + runInProgress());
+                    return request.unfinished(
+                            stage,
+                            "The leader, " + leader.label()
+                                    + ", may be unresponsive, draining after an earlier request, or not allowed to delete the request."
+                                    + runInProgress());
                 } else if (!session.awaitPoll("Waiting for the leader to drain.")) {
-                    return request.unfinished(stage,
-                            "The leader, " + leader.label() + ", is still draining and will then step down." + runInProgress());
+                    return request.unfinished(
+                            stage,
+                            "The leader, " + leader.label() + ", is still draining and will then step down."
+                                    + runInProgress());
                 }
             } else if (first != null && hasTakenOver(first, now)) {
                 return succeeded(first, successor);
             } else if (!session.awaitPoll("Waiting for the successor to take over.")) {
-                return session.result(Outcome.ACCEPTED, "The leader stepped down, but "
-                        + (first == null ? "no candidate is left." : first.label() + " has not confirmed that it leads."));
+                return session.result(
+                        Outcome.ACCEPTED,
+                        "The leader stepped down, but "
+                                + (first == null
+                                        ? "no candidate is left."
+                                        : first.label() + " has not confirmed that it leads."));
             }
         }
     }
 
     private String runInProgress() throws KeeperException, InterruptedException {
         JobState job = before.job();
-        return job == null ? "" : session.history(job).inProgress().map(text -> " " + text).orElse("");
+        return job == null
+                ? ""
+                : session.history(job).inProgress().map(text -> " " + text).orElse("");
     }
 
     /** The first candidate may be frozen, or about to yield to a higher priority. Its record is the proof, where one can be expected. */
     private boolean hasTakenOver(CandidateZnode first, ElectionState now) {
-        boolean isRecordExpected = before.leaderSince() != null && first.process().isPresent();
+        boolean isRecordExpected =
+                before.leaderSince() != null && first.process().isPresent();
         boolean isOutranked = now.queue().next().map(ZnodeNaming::priorityOf).orElse(0) > first.priority();
         return now.leaderSince() != null || (!isRecordExpected && !isOutranked);
     }
@@ -152,11 +178,14 @@ final class StepDown {
         boolean isBack = first.stat().getEphemeralOwner() == leader.stat().getEphemeralOwner()
                 && !before.queue().names().contains(first.name());
         if (isBack) {
-            return session.result(Outcome.OTHER_LEADER, "The leader, " + leader.label() + ", stepped down but was elected again.");
+            return session.result(
+                    Outcome.OTHER_LEADER, "The leader, " + leader.label() + ", stepped down but was elected again.");
         }
         String moved = "The leadership moved from " + leader.label() + " to " + first.label();
         return successor == null || successor.equals(first.name())
                 ? session.result(Outcome.DONE, moved + ".")
-                : session.result(Outcome.OTHER_LEADER, moved + ", not to " + before.queue().labelOf(successor) + ".");
+                : session.result(
+                        Outcome.OTHER_LEADER,
+                        moved + ", not to " + before.queue().labelOf(successor) + ".");
     }
 }

@@ -125,11 +125,14 @@ class LeaderControlTest {
     }
 
     /** Runs {@code hook} before the operator's first request of a type, which then may be cut. */
-    private ControlResult intercepted(int operation, Callable<ClientProxy.Cut> hook, long timeoutMillis, boolean isRun) throws Exception {
+    private ControlResult intercepted(int operation, Callable<ClientProxy.Cut> hook, long timeoutMillis, boolean isRun)
+            throws Exception {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         ClientProxy.Interceptor interceptor = request -> {
             try {
-                return request.operation() == operation && isFirst.getAndSet(false) ? hook.call() : ClientProxy.Cut.NONE;
+                return request.operation() == operation && isFirst.getAndSet(false)
+                        ? hook.call()
+                        : ClientProxy.Cut.NONE;
             } catch (Exception e) {
                 throw new IllegalStateException(e);
             }
@@ -182,7 +185,13 @@ class LeaderControlTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"_c_a-candidate-, older release", "_c_a-latch-, Curator", "_c_a-write-, lock", "json.info_, Mesos", "n_, another library"})
+    @CsvSource({
+        "_c_a-candidate-, older release",
+        "_c_a-latch-, Curator",
+        "_c_a-write-, lock",
+        "json.info_, Mesos",
+        "n_, another library"
+    })
     void leaderThatIgnoresRequests_isNamed_despiteAnOutdatedRecord(String prefix, String reason) throws Exception {
         String leader = bare(prefix);
         client.setData(path, new LeaderRecord(ZnodePath.nameOf(bare(prefix)), Instant.EPOCH).content(), -1);
@@ -217,7 +226,8 @@ class LeaderControlTest {
         bare("instances/_c_old-candidate-");
         check(control(1).pause(), Outcome.DONE, "is paused", "_c_old", "older library");
         check(control(1).pause(), Outcome.DONE, "already paused");
-        assertThat(state().job().pausedSince().toEpochMilli()).isEqualTo(client.exists(path + "/paused", false).getCtime());
+        assertThat(state().job().pausedSince().toEpochMilli())
+                .isEqualTo(client.exists(path + "/paused", false).getCtime());
         check(control(LONG_MILLIS).run(), Outcome.DONE, "manual run");
         check(control(1).run(), Outcome.WITHDRAWN, "in progress");
         check(control(1).resume(), Outcome.DONE, "continues");
@@ -239,7 +249,10 @@ class LeaderControlTest {
         release.countDown();
         startJob();
         await().until(() -> client.exists(path + "/next", false) != null);
-        check(intercepted(OpCode.multi, () -> ClientProxy.Cut.REQUEST, LONG_MILLIS, true), Outcome.REFUSED, "before the request");
+        check(
+                intercepted(OpCode.multi, () -> ClientProxy.Cut.REQUEST, LONG_MILLIS, true),
+                Outcome.REFUSED,
+                "before the request");
         check(intercepted(OpCode.multi, () -> ClientProxy.Cut.REPLY, LONG_MILLIS, true), Outcome.DONE, "manual run");
         await().until(() -> runs.get() > 0);
         assertThat(session.jobRuns(path)).hasSize(1);
@@ -260,8 +273,10 @@ class LeaderControlTest {
         client.setACL(path + "/c", new ArrayList<>(List.of(new ACL(ZooDefs.Perms.ADMIN, Ids.ANYONE_ID_UNSAFE))), -1);
         assertThat(ElectionSearch.run(client, path, 3))
                 .isEqualTo(new ElectionSearch(List.of(path + "/a", path + "/b"), List.of(path + "/c"), true));
-        assertThat(ElectionSearch.run(client, path, 1)).isEqualTo(new ElectionSearch(List.of(path + "/a"), List.of(), false));
+        assertThat(ElectionSearch.run(client, path, 1))
+                .isEqualTo(new ElectionSearch(List.of(path + "/a"), List.of(), false));
         assertThat(ElectionQueue.readLeader(client, path + "/a").names()).hasSize(1);
-        assertThatThrownBy(() -> ElectionQueue.readLeader(client, path + "/c")).isInstanceOf(KeeperException.NoAuthException.class);
+        assertThatThrownBy(() -> ElectionQueue.readLeader(client, path + "/c"))
+                .isInstanceOf(KeeperException.NoAuthException.class);
     }
 }

@@ -41,7 +41,8 @@ public final class FipsMode {
 
     private static boolean forbidsDigest(ZKClientConfig settings) {
         // The method is static only in releases that forbid DIGEST-MD5.
-        return getter().filter(method -> Modifier.isStatic(method.getModifiers()) && isSet(method, null, settings)).isPresent();
+        return getter().filter(method -> Modifier.isStatic(method.getModifiers()) && isSet(method, null, settings))
+                .isPresent();
     }
 
     private static Optional<Method> getter() {

@@ -24,7 +24,8 @@ final class CallerDescriptors {
      */
     static String script(int highest, Consumer<String> infoOutput) {
         StringBuilder script = new StringBuilder();
-        for (String number : System.getProperty("matriarch.caller.descriptors", "").split(",", -1)) {
+        for (String number :
+                System.getProperty("matriarch.caller.descriptors", "").split(",", -1)) {
             if (!number.isEmpty()) {
                 int descriptor = Integer.parseInt(number);
                 redirection(descriptor)
@@ -50,10 +51,13 @@ final class CallerDescriptors {
         }
         Path path = ProcFiles.path(self, "fd/" + descriptor);
         String info = "fdinfo/" + descriptor;
-        // A socket cannot be opened, and opening a named pipe or a device can block. A lock would stay with the old descriptor.
+        // A socket cannot be opened, and opening a named pipe or a device can block. A lock would stay with the old
+        // descriptor.
         boolean canReopen = (target.startsWith("pipe:") || target.equals("/dev/null") || Files.isRegularFile(path))
                 && ProcFiles.field(self, info, "lock").isEmpty()
-                && (mode == WRITE_ONLY || (Files.isReadable(path) && ProcFiles.field(self, info, "pos").equals("0")))
+                && (mode == WRITE_ONLY
+                        || (Files.isReadable(path)
+                                && ProcFiles.field(self, info, "pos").equals("0")))
                 && (mode == READ_ONLY || Files.isWritable(path));
         String operator = mode == READ_ONLY ? "<" : mode == WRITE_ONLY ? ">>" : "<>";
         return canReopen ? Optional.of(operator + path) : Optional.empty();

@@ -62,7 +62,8 @@ final class CandidateQueueReport {
         if (view.leaderName().isPresent()) {
             printQueue(view.state().queue(), now, leadsSince);
         } else {
-            out.println(below == null || below.rows().isEmpty() ? "no candidates" : "no candidates here; below this path:");
+            out.println(
+                    below == null || below.rows().isEmpty() ? "no candidates" : "no candidates here; below this path:");
         }
         JobState job = view.state().job();
         Instant pausedSince = job == null ? null : job.pausedSince();
@@ -87,13 +88,19 @@ final class CandidateQueueReport {
         if (!data.isEmpty()) {
             leader.process().ifPresent(process -> out.println("  " + process));
         }
-        out.println("  term " + leader.sequence() + ", fencing token " + leader.stat().getCzxid() + ", session "
-                + Hex.of(leader.stat().getEphemeralOwner()) + priority(leader));
+        out.println("  term " + leader.sequence() + ", fencing token "
+                + leader.stat().getCzxid() + ", session " + Hex.of(leader.stat().getEphemeralOwner())
+                + priority(leader));
         out.println("  znode " + leader.name());
         Instant since = leadsSince == null ? joined(leader) : leadsSince;
-        out.println((leadsSince == null ? "  candidate" : "  leader") + " since " + TIME.format(since) + ", for " + span(since, now));
+        out.println((leadsSince == null ? "  candidate" : "  leader") + " since " + TIME.format(since) + ", for "
+                + span(since, now));
         out.println("  next: " + queue.next().map(queue::labelOf).orElse("no other candidate"));
-        int width = line.stream().skip(1).mapToInt(waiting -> data(waiting).length()).max().orElse(0);
+        int width = line.stream()
+                .skip(1)
+                .mapToInt(waiting -> data(waiting).length())
+                .max()
+                .orElse(0);
         for (int i = 1; i < line.size(); i++) {
             CandidateZnode waiting = line.get(i);
             out.println(String.format(
@@ -156,7 +163,11 @@ final class CandidateQueueReport {
     static void addState(ObjectNode node, ElectionState state, @Nullable Instant leadsSince) {
         ElectionQueue queue = state.queue();
         node.put("leadsSince", leadsSince == null ? null : leadsSince.toString())
-                .put("next", queue.next().map(name -> ZnodePath.childOf(queue.path(), name)).orElse(null));
+                .put(
+                        "next",
+                        queue.next()
+                                .map(name -> ZnodePath.childOf(queue.path(), name))
+                                .orElse(null));
         JobState job = state.job();
         if (job != null) {
             Instant pausedSince = job.pausedSince();
@@ -165,7 +176,8 @@ final class CandidateQueueReport {
     }
 
     private ObjectNode json(LeaderView view, Instant now, @Nullable Instant leadsSince) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode().put("at", now.toString()).put("path", path);
+        ObjectNode node =
+                JsonNodeFactory.instance.objectNode().put("at", now.toString()).put("path", path);
         addState(node, view.state(), leadsSince);
         ArrayNode candidates = node.putArray("line");
         List<CandidateZnode> line = view.state().queue().candidates();

@@ -49,8 +49,10 @@ final class CommandLauncher {
     CommandLauncher(List<String> command, String stopSignal, Consumer<String> infoOutput) {
         this.command = command;
         this.exactCommand = withExactBytes(command);
-        this.signalOptions = env.map(program -> CallerSignals.options(program, stopSignal)).orElse(List.of());
-        String opening = CallerDescriptors.script(systemProgram("bash").isPresent() ? Integer.MAX_VALUE : 9, infoOutput);
+        this.signalOptions =
+                env.map(program -> CallerSignals.options(program, stopSignal)).orElse(List.of());
+        String opening =
+                CallerDescriptors.script(systemProgram("bash").isPresent() ? Integer.MAX_VALUE : 9, infoOutput);
         this.descriptorOpener = opening.isEmpty() ? List.of() : inShell(opening);
     }
 
@@ -59,7 +61,8 @@ final class CommandLauncher {
     }
 
     ProcessBuilder builder(String mark) {
-        ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
+        ProcessBuilder builder =
+                CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
         builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
         if (exactCommand.equals(command) && !isExecutable(command.get(0))) {
             return builder; // so that the JVM reports the missing program

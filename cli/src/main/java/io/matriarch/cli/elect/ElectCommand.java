@@ -383,7 +383,9 @@ public final class ElectCommand implements Callable<Integer> {
             LeaderEndpoint endpoint = new LeaderEndpoint(
                     ListenAddress.parse("--http", http),
                     path,
-                    () -> Optional.ofNullable(standing.get()).flatMap(Candidacy::leadership).filter(service::isServing),
+                    () -> Optional.ofNullable(standing.get())
+                            .flatMap(Candidacy::leadership)
+                            .filter(service::isServing),
                     reportedLease,
                     first::get);
             opened.push(endpoint::close);

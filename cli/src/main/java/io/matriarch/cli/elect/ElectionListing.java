@@ -29,7 +29,8 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
         List<String> unreadable = new ArrayList<>(search.unreadable());
         for (String path : search.paths().stream().sorted().toList()) {
             try {
-                ElectionState state = ElectionState.readOrEmpty(client, path, ElectionQueue.Selection.LEADER_AND_NEXT, null);
+                ElectionState state =
+                        ElectionState.readOrEmpty(client, path, ElectionQueue.Selection.LEADER_AND_NEXT, null);
                 if (state.exists()) {
                     rows.add(row(path, state));
                 }
@@ -46,7 +47,8 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
         JobState job = state.job();
         Instant since = state.leaderSince();
         String kind = job == null ? "election" : "job";
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("path", path).put("kind", kind);
+        ObjectNode json =
+                JsonNodeFactory.instance.objectNode().put("path", path).put("kind", kind);
         CandidateQueueReport.addState(json.put("candidates", queue.names().size()), state, since);
         if (leader == null) {
             json.putNull("leader");
@@ -67,7 +69,11 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
             Table table = new Table();
             List<String> heads = List.of("path", "kind", "leader", "since (UTC)", "next");
             for (String head : heads) {
-                table.text(head, rows.stream().map(row -> row.cells().get(heads.indexOf(head))).toList());
+                table.text(
+                        head,
+                        rows.stream()
+                                .map(row -> row.cells().get(heads.indexOf(head)))
+                                .toList());
             }
             table.lines().forEach(out::println);
         }

@@ -82,7 +82,8 @@ public final class LeaderCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         LeaderSession.validate(spec, path, timeoutMillis);
-        CandidateQueueReport report = new CandidateQueueReport(path, spec.commandLine().getOut(), isJson);
+        CandidateQueueReport report =
+                new CandidateQueueReport(path, spec.commandLine().getOut(), isJson);
         LeaderSession session = new LeaderSession(spec, connection, timeoutMillis);
         try (session) {
             LeaderView view = readFirst(session);
@@ -110,7 +111,8 @@ public final class LeaderCommand implements Callable<Integer> {
         }
     }
 
-    private void watch(LeaderSession session, CandidateQueueReport report, LeaderView first) throws InterruptedException {
+    private void watch(LeaderSession session, CandidateQueueReport report, LeaderView first)
+            throws InterruptedException {
         Semaphore changes = new Semaphore(0);
         Watcher watcher = event -> changes.release();
         LeaderView shown = first;

@@ -47,7 +47,11 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean isJson;
 
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", converter = TimeSpan.class,
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = TimeSpan.class,
             description = "How long to wait for the leader. Default: 30s. The wait for a server is at most 10s.")
     private long timeoutMillis;
 
@@ -62,7 +66,8 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
         LeaderSession.validate(spec, path, timeoutMillis);
         PrintWriter err = spec.commandLine().getErr();
         LeaderSession session = new LeaderSession(spec, connection, Math.min(timeoutMillis, CONNECT_MILLIS));
-        try (session; InterruptNotice notice = new InterruptNotice(spec.qualifiedName(), err)) {
+        try (session;
+                InterruptNotice notice = new InterruptNotice(spec.qualifiedName(), err)) {
             Progress progress = new ProgressLine(err, AnsiStyle.isTerminal() && !isJson);
             LeaderControl control = new LeaderControl(session.client(), path, timeoutMillis, progress);
             notice.enter("The request is withdrawn unless it was already accepted. Check with matriarch leader.");
@@ -73,7 +78,9 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
             session.complain(String.valueOf(e.getMessage()));
         } catch (KeeperException e) {
             session.complain(Objects.requireNonNullElse(e.getPath(), path) + ": " + ResultCodes.text(e.code())
-                    + (e.code() == Code.NOAUTH ? ". Pass --auth with credentials that may read, create and delete below " + path : ""));
+                    + (e.code() == Code.NOAUTH
+                            ? ". Pass --auth with credentials that may read, create and delete below " + path
+                            : ""));
         }
         return ExitCode.USAGE;
     }
@@ -113,18 +120,25 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
                 "  matriarch leader step-down --path /billing --to app2 --for 30m"
             })
     static final class StepDownCommand extends LeaderRequestCommand {
-        @Option(names = "--to", paramLabel = "CANDIDATE",
+        @Option(
+                names = "--to",
+                paramLabel = "CANDIDATE",
                 description = "The successor's HOST, PID@HOST, data or znode. Default: the next candidate.")
         private @Nullable String to;
 
-        @Option(names = "--for", paramLabel = "TIME", defaultValue = "1s", converter = TimeSpan.class,
+        @Option(
+                names = "--for",
+                paramLabel = "TIME",
+                defaultValue = "1s",
+                converter = TimeSpan.class,
                 description = "How long the leader then stays out of the election, at most 7d. Default: 1s.")
         private long restMillis;
 
         @Override
         public Integer call() throws InterruptedException {
             if (restMillis > LeaderControl.MAX_REST.toMillis()) {
-                throw new ParameterException(spec.commandLine(), "--for must be at most 7d, not " + TimeSpan.format(restMillis));
+                throw new ParameterException(
+                        spec.commandLine(), "--for must be at most 7d, not " + TimeSpan.format(restMillis));
             }
             return super.call();
         }
@@ -140,7 +154,8 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
             description = {
                 "Start one run of a scheduled job now, even if the job is paused.%n",
                 "Waits for a run in progress to end, but not for the new run. A request that is not accepted in time is withdrawn.%n",
-                "Exit status: 0 the run has started, " + FAILURES + "3 accepted but not started in time, " + UNKNOWN + "."
+                "Exit status: 0 the run has started, " + FAILURES + "3 accepted but not started in time, " + UNKNOWN
+                        + "."
             },
             footer = "  matriarch leader run --servers zk1:2181 --path /jobs/report")
     static final class RunCommand extends LeaderRequestCommand {

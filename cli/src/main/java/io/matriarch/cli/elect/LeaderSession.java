@@ -107,11 +107,13 @@ final class LeaderSession implements AutoCloseable {
         if (!connected.await(delayMillis, TimeUnit.MILLISECONDS)) {
             // ZooKeeper's client only logs why it cannot connect. The probe finds the cause, such as DNS or TLS.
             AtomicReference<String> cause = new AtomicReference<>("");
-            Thread probe = new Thread(() -> cause.set(": " + settings.cause(parsed).get()), "leader-session-probe");
+            Thread probe =
+                    new Thread(() -> cause.set(": " + settings.cause(parsed).get()), "leader-session-probe");
             probe.setDaemon(true);
             probe.start();
             if (!connected.await(timeoutMillis - delayMillis, TimeUnit.MILLISECONDS)) {
-                throw new IOException("no server of " + servers + " responded within " + timeoutMillis + " ms" + cause.get());
+                throw new IOException(
+                        "no server of " + servers + " responded within " + timeoutMillis + " ms" + cause.get());
             }
         }
         return opened;

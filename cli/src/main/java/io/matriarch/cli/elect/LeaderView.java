@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param history null unless the path is a job
  * @param below null if the path is itself an election or a job, except for the root
  */
-record LeaderView(ElectionState state, @Nullable RunHistory history, @Nullable ElectionListing below) {
+record LeaderView(
+        ElectionState state,
+        @Nullable RunHistory history,
+        @Nullable ElectionListing below) {
     static LeaderView read(ZooKeeper client, String path, @Nullable Watcher watcher)
             throws IOException, KeeperException, InterruptedException {
         ElectionState state = ElectionState.readOrEmpty(client, path, ElectionQueue.Selection.ALL, watcher);
@@ -32,7 +35,8 @@ record LeaderView(ElectionState state, @Nullable RunHistory history, @Nullable E
         if (history != null && history.problem() != null) {
             throw new IOException(history.problem());
         }
-        return new LeaderView(state, history, state.exists() && !path.equals("/") ? null : ElectionListing.read(client, path));
+        return new LeaderView(
+                state, history, state.exists() && !path.equals("/") ? null : ElectionListing.read(client, path));
     }
 
     /** Ignores the leader's record, which follows shortly after each change of leader. */

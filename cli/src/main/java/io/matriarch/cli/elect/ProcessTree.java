@@ -63,7 +63,8 @@ final class ProcessTree {
     }
 
     private boolean isMarked(ProcessHandle one) {
-        return ProcFiles.read(one, "limits").contains(mark) || ProcFiles.read(one, "environ").contains(mark);
+        return ProcFiles.read(one, "limits").contains(mark)
+                || ProcFiles.read(one, "environ").contains(mark);
     }
 
     /** A zombie process counts as exited, because its parent may never reap it. */

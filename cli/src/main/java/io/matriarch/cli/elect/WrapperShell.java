@@ -70,9 +70,7 @@ final class WrapperShell {
 
     /** A script starts a background command without input, and with SIGINT and SIGQUIT ignored. */
     private boolean isInBackground(ProcessHandle child) {
-        return ProcFiles.target(child, 0).equals("/dev/null")
-                && ignoresInterrupts(child)
-                && !ignoresInterrupts(shell);
+        return ProcFiles.target(child, 0).equals("/dev/null") && ignoresInterrupts(child) && !ignoresInterrupts(shell);
     }
 
     private static boolean ignoresInterrupts(ProcessHandle process) {
@@ -85,6 +83,7 @@ final class WrapperShell {
         String input = ProcFiles.target(child, 0);
         return input.startsWith("pipe:")
                 && siblings.stream()
-                        .anyMatch(one -> input.equals(ProcFiles.target(one, 1)) || input.equals(ProcFiles.target(one, 2)));
+                        .anyMatch(one ->
+                                input.equals(ProcFiles.target(one, 1)) || input.equals(ProcFiles.target(one, 2)));
     }
 }

@@ -66,7 +66,12 @@ final class CandidateStream {
      * @throws IllegalArgumentException if the request is invalid
      */
     CandidateStream(
-            Channel channel, ElectionSession session, ElectionMonitor monitor, StreamRequest request, boolean hasHeartbeats, Duration silence) {
+            Channel channel,
+            ElectionSession session,
+            ElectionMonitor monitor,
+            StreamRequest request,
+            boolean hasHeartbeats,
+            Duration silence) {
         this.channel = channel;
         this.monitor = monitor;
         this.request = request;

@@ -38,7 +38,12 @@ final class SidecarServer implements AutoCloseable {
      * @param maxConnections further requests are rejected
      * @throws IOException if the address cannot be bound
      */
-    SidecarServer(SocketAddress address, ElectionSession session, ElectionMonitor monitor, Duration silence, int maxConnections)
+    SidecarServer(
+            SocketAddress address,
+            ElectionSession session,
+            ElectionMonitor monitor,
+            Duration silence,
+            int maxConnections)
             throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap().group(loop).childHandler(new ChannelInitializer<Channel>() {
             @Override

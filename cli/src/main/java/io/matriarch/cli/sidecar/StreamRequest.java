@@ -14,7 +14,14 @@ import java.util.Map;
  * @param graceMillis how long the service may keep leading after an operator has asked it to step down
  */
 record StreamRequest(
-        String path, boolean isLock, Layout layout, String data, int priority, boolean waits, long clockMillis, long graceMillis) {
+        String path,
+        boolean isLock,
+        Layout layout,
+        String data,
+        int priority,
+        boolean waits,
+        long clockMillis,
+        long graceMillis) {
     private static final List<String> NAMES = List.of("path", "data", "priority", "layout", "wait", "clock", "grace");
     private static final List<Layout> SHARED =
             List.of(Layout.MATRIARCH, Layout.CURATOR_LATCH, Layout.CURATOR_SELECTOR, Layout.KAZOO, Layout.MESOS);

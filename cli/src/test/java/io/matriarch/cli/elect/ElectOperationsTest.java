@@ -29,13 +29,15 @@ class ElectOperationsTest {
     @Test
     void aStepDownDrainsUnderARenewedLease_andTheInstanceStaysACandidate(@TempDir Path directory) throws Exception {
         RunningElect leader = fixture.elect(
-                "cd '" + directory + "'; trap 'echo draining; sleep 3 && echo late; until [ -e done ]; do sleep 0.1; done;"
+                "cd '" + directory
+                        + "'; trap 'echo draining; sleep 3 && echo late; until [ -e done ]; do sleep 0.1; done;"
                         + " exit' TERM; echo runs $MATRIARCH_TERM; " + IDLE,
                 "--http",
                 "127.0.0.1:0");
         String port = leader.await("on port (\\d+)").group(1);
         long term = Long.parseLong(leader.await("^runs (\\d+)").group(1));
-        try (Candidacy next = Candidacy.builder(fixture.ensemble().connectString(), PATH).start()) {
+        try (Candidacy next =
+                Candidacy.builder(fixture.ensemble().connectString(), PATH).start()) {
             StepDownRequests.send(fixture.ensemble(), PATH, term);
             leader.await("^draining");
             assertThat(get(port, "/leader").statusCode()).isEqualTo(503);

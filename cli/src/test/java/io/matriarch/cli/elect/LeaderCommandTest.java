@@ -85,7 +85,8 @@ class LeaderCommandTest {
     @Test
     void watch_followsAJobThatStartsLater_andTheRootListsIt() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(1);
-                ElectionSession session = ElectionSession.builder(ensemble.connectString()).start()) {
+                ElectionSession session =
+                        ElectionSession.builder(ensemble.connectString()).start()) {
             String servers = "--servers=" + ensemble.connectString();
             Thread watch = new Thread(() -> leader(servers, "--path=/jobs/report", "--watch"));
             watch.start();
@@ -94,9 +95,15 @@ class LeaderCommandTest {
                 session.job("/jobs/report", Schedule.every(Duration.ofDays(36_500)), due -> {});
                 await().until(() -> out.toString().contains("no runs yet"));
                 assertThat(leader("pause", servers, "--path=/jobs/report")).isZero();
-                assertThat(leader("run", servers, "--path=/jobs/report", "--json")).isZero();
+                assertThat(leader("run", servers, "--path=/jobs/report", "--json"))
+                        .isZero();
                 await().untilAsserted(() -> assertThat(out.toString())
-                        .contains(ProcessIdentity.current() + " leads", "leader since", "paused since", "  manual  ", "\"outcome\":\"done\""));
+                        .contains(
+                                ProcessIdentity.current() + " leads",
+                                "leader since",
+                                "paused since",
+                                "  manual  ",
+                                "\"outcome\":\"done\""));
             } finally {
                 watch.interrupt();
                 watch.join();
@@ -104,8 +111,10 @@ class LeaderCommandTest {
             assertThat(leader(servers, "--path=/")).isEqualTo(1);
             assertThat(out.toString()).contains("/jobs/report  paused job  " + ProcessIdentity.current());
             assertThat(leader("step-down", servers, "--path=/jobs/report")).isEqualTo(1);
-            assertThat(leader("step-down", servers, "--path=/jobs/report", "--for=8d")).isEqualTo(2);
-            assertThat(leader("--json", "resume", servers, "--path=/jobs/report")).isEqualTo(2);
+            assertThat(leader("step-down", servers, "--path=/jobs/report", "--for=8d"))
+                    .isEqualTo(2);
+            assertThat(leader("--json", "resume", servers, "--path=/jobs/report"))
+                    .isEqualTo(2);
             assertThat(err.toString()).contains("only candidate", "at most 7d", "options after 'resume'");
         }
     }
@@ -165,7 +174,8 @@ class LeaderCommandTest {
         List<CandidateZnode> line = List.of(
                 new CandidateZnode("/race/a-0000000001", Bytes.wrap(hostile), new Stat()),
                 new CandidateZnode("/race/b-0000000002", Bytes.wrap(new byte[] {(byte) 0xff}), new Stat()));
-        ElectionQueue queue = new ElectionQueue("/race", line.stream().map(CandidateZnode::name).toList(), line);
+        ElectionQueue queue = new ElectionQueue(
+                "/race", line.stream().map(CandidateZnode::name).toList(), line);
         report.print(
                 new LeaderView(new ElectionState(queue, null, null), null, null),
                 Instant.ofEpochSecond(3700),

@@ -188,7 +188,10 @@ class SidecarServerTest {
         first.close();
         String secondToken = second.await("leading").get("fencingToken").asText();
         await().until(() -> log.size() > 1);
-        assertThat(log).hasSize(2).allMatch(line -> line.contains("process " + ProcessHandle.current().pid()));
+        assertThat(log)
+                .hasSize(2)
+                .allMatch(line ->
+                        line.contains("process " + ProcessHandle.current().pid()));
         assertThat(log.get(0)).endsWith(firstToken);
         assertThat(log.get(1)).endsWith(secondToken);
         assertThat(HttpGet.get(port, "/metrics").body())

@@ -83,7 +83,9 @@ public final class Candidates {
         JobState job = state.job();
         if (job != null) {
             RunHistory history = RunHistory.read(client, job, null);
-            history.addTo(node.withObjectProperty("job").put("problem", history.problem()).putArray("runs"));
+            history.addTo(node.withObjectProperty("job")
+                    .put("problem", history.problem())
+                    .putArray("runs"));
         }
         return node;
     }

@@ -17,7 +17,8 @@ import org.apache.zookeeper.KeeperException;
 
 /** Handles the API's requests to the leader of an election or a job. */
 public final class LeaderRequests {
-    public static final Set<String> ENDPOINTS = Set.of("leader/step-down", "leader/run", "leader/pause", "leader/resume");
+    public static final Set<String> ENDPOINTS =
+            Set.of("leader/step-down", "leader/run", "leader/pause", "leader/resume");
 
     /** Each request blocks a worker thread, so half of the workers stay free. */
     private static final int MAX_IN_FLIGHT = 4;
@@ -43,20 +44,25 @@ public final class LeaderRequests {
         }
         String path = RequestParameters.parameter(request, "path", "");
         RequestParameters.requirePath(path);
-        int timeoutMillis = RequestParameters.count(request, "timeoutMillis", DEFAULT_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS);
-        Duration rest = Duration.ofMillis(RequestParameters.count(request, "forMillis", 1000, (int) LeaderControl.MAX_REST.toMillis()));
+        int timeoutMillis =
+                RequestParameters.count(request, "timeoutMillis", DEFAULT_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS);
+        Duration rest = Duration.ofMillis(
+                RequestParameters.count(request, "forMillis", 1000, (int) LeaderControl.MAX_REST.toMillis()));
         if (!inFlight.tryAcquire()) {
-            throw new ApiException(503, "BUSY", MAX_IN_FLIGHT + " requests are already waiting for leaders; retry later");
+            throw new ApiException(
+                    503, "BUSY", MAX_IN_FLIGHT + " requests are already waiting for leaders; retry later");
         }
         try (SessionPool.Session session = sessions.unshared(caller)) {
             LeaderControl control = new LeaderControl(session.client(), path, timeoutMillis, Progress.NONE);
-            return response(switch (endpoint) {
-                case "leader/step-down" -> control.stepDown(request.parameter("to"), rest, request.parameter("leader"));
-                case "leader/run" -> control.run();
-                case "leader/pause" -> control.pause();
-                case "leader/resume" -> control.resume();
-                default -> throw new IllegalArgumentException("unknown endpoint " + endpoint);
-            });
+            return response(
+                    switch (endpoint) {
+                        case "leader/step-down" ->
+                            control.stepDown(request.parameter("to"), rest, request.parameter("leader"));
+                        case "leader/run" -> control.run();
+                        case "leader/pause" -> control.pause();
+                        case "leader/resume" -> control.resume();
+                        default -> throw new IllegalArgumentException("unknown endpoint " + endpoint);
+                    });
         } finally {
             inFlight.release();
         }
@@ -67,7 +73,8 @@ public final class LeaderRequests {
             case DONE -> new Response(200, result.toJson());
             case ACCEPTED -> new Response(202, result.toJson());
             // Not 5xx for an unknown outcome, because proxies and clients would repeat the request.
-            case REFUSED, WITHDRAWN, OTHER_LEADER, UNKNOWN -> new Response(409, result.toJson().put("error", result.outcome().name()));
+            case REFUSED, WITHDRAWN, OTHER_LEADER, UNKNOWN ->
+                new Response(409, result.toJson().put("error", result.outcome().name()));
         };
     }
 }

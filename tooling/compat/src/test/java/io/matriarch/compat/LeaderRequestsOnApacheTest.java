@@ -54,7 +54,8 @@ class LeaderRequestsOnApacheTest {
             assertThat(first.leadership()).isEmpty();
             await().until(() -> second.leadership().isPresent());
             assertThat(run(0, "leader", servers, auth, "--path=/report")).contains("paused since", "manual");
-            assertThat(run(0, "leader", "resume", servers, auth, "--path=/report")).contains("continues");
+            assertThat(run(0, "leader", "resume", servers, auth, "--path=/report"))
+                    .contains("continues");
         }
     }
 }

@@ -183,7 +183,8 @@ public final class ClientSettings {
     }
 
     private ZooKeeper open(Watcher watcher, HostProvider provider, ZKClientConfig effective) throws IOException {
-        return new LeaseAwareClient(ConnectString.forClient(connectString), timeoutMillis, watcher, provider, effective);
+        return new LeaseAwareClient(
+                ConnectString.forClient(connectString), timeoutMillis, watcher, provider, effective);
     }
 
     /** Returns the last will for the session of {@code client}. */

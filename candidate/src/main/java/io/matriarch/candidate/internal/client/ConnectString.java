@@ -34,7 +34,8 @@ public final class ConnectString {
      */
     static ConnectString parse(String connectString, ZKClientConfig settings) {
         if (isSrv(connectString) && !ClientFeature.DNS_SRV.isAvailable()) {
-            throw new IllegalArgumentException(ClientFeature.DNS_SRV.missingFor("The connect string '" + connectString + "'"));
+            throw new IllegalArgumentException(
+                    ClientFeature.DNS_SRV.missingFor("The connect string '" + connectString + "'"));
         }
         try {
             ConnectStringParser parsed = new ConnectStringParser(forClient(connectString));

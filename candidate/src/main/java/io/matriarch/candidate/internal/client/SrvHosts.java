@@ -20,7 +20,8 @@ final class SrvHosts {
                     .getMethod("create", ConnectStringParser.class, ZKClientConfig.class)
                     .invoke(null, new ConnectStringParser(connectString), settings);
         } catch (ReflectiveOperationException e) {
-            throw new IOException("cannot look up " + connectString + ": " + (e.getCause() == null ? e : e.getCause()), e);
+            throw new IOException(
+                    "cannot look up " + connectString + ": " + (e.getCause() == null ? e : e.getCause()), e);
         }
     }
 

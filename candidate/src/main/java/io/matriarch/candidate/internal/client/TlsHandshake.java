@@ -48,7 +48,8 @@ public final class TlsHandshake {
                 boolean needsHostnameCheck = FipsMode.isEnabled(names, settings)
                         || settings.getProperty(names.getSslTruststoreLocationProperty(), "")
                                 .isEmpty();
-                if (needsHostnameCheck && settings.getBoolean(names.getSslHostnameVerificationEnabledProperty(), true)) {
+                if (needsHostnameCheck
+                        && settings.getBoolean(names.getSslHostnameVerificationEnabledProperty(), true)) {
                     SSLParameters parameters = socket.getSSLParameters();
                     parameters.setEndpointIdentificationAlgorithm("HTTPS");
                     socket.setSSLParameters(parameters);

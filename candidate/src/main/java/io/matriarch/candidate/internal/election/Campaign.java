@@ -207,9 +207,9 @@ final class Campaign {
                     list(false);
                 }
                 case UNIMPLEMENTED -> {
-                    outbox.notifyListener(
-                            CandidacyEvent.Warning.of("cannot determine whether a znode was created under "
-                                    + settings.parent() + " (the server is older than 3.6); opening a new session"));
+                    outbox.notifyListener(CandidacyEvent.Warning.of(
+                            "cannot determine whether a znode was created under " + settings.parent()
+                                    + " (the server or the client is older than 3.6); opening a new session"));
                     outbox.add(new CampaignEffect.RenewSession());
                 }
                 default -> failed(event.code(), "searching for this candidate's znode under " + settings.parent());

@@ -241,7 +241,9 @@ final class HeadClaim implements QueueClaim {
         if (read != null
                 && read.stat().getPzxid() == fencingToken // this claim was counted
                 && read.content().length <= Limits.maxContentBytes(Limits.bytes(mark) + Limits.bytes(item))) {
-            calls.multi(List.of(Op.delete(mark, markVersion), Op.setData(item, read.content(), read.stat().getVersion())));
+            calls.multi(List.of(
+                    Op.delete(mark, markVersion),
+                    Op.setData(item, read.content(), read.stat().getVersion())));
         }
     }
 

@@ -174,7 +174,9 @@ final class OverflowClaim implements QueueClaim {
         try {
             // A transaction, unlike a read, is ordered after a claim that was interrupted.
             while (calls.multi(List.of(Op.check(item, -1))).isOk(Code.NONODE)) {
-                if (wasDelivered ? backlog.moveToEnd(calls, item, name) : backlog.moveBack(calls, item, QueueLayout.movedName(name, deliveries() - 1))) {
+                if (wasDelivered
+                        ? backlog.moveToEnd(calls, item, name)
+                        : backlog.moveBack(calls, item, QueueLayout.movedName(name, deliveries() - 1))) {
                     break;
                 }
             }

@@ -259,7 +259,8 @@ final class QueueBacklog {
         return move(calls, source, layout.items() + "/" + name, CreateMode.PERSISTENT);
     }
 
-    private boolean move(BlockingRequests calls, String source, String target, CreateMode mode) throws KeeperException, InterruptedException {
+    private boolean move(BlockingRequests calls, String source, String target, CreateMode mode)
+            throws KeeperException, InterruptedException {
         BlockingRequests.Copy copy =
                 calls.copy(List.of(source)).map(copies -> copies.get(0)).orElse(null);
         if (copy == null) {

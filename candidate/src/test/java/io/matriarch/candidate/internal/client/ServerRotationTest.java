@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ServerRotationTest {
     private final Map<String, List<Integer>> dns = new HashMap<>();
@@ -26,14 +27,19 @@ class ServerRotationTest {
     }
 
     private ServerRotation of(String... hosts) {
-        return new ServerRotation(Stream.of(hosts).map(host -> InetSocketAddress.createUnresolved(host, 2181)).toList(), this::resolve);
+        return new ServerRotation(
+                Stream.of(hosts)
+                        .map(host -> InetSocketAddress.createUnresolved(host, 2181))
+                        .toList(),
+                this::resolve);
     }
 
     /** The last byte of each address, or 0 if it is unresolved. */
     private static List<Integer> attempts(ServerRotation rotation, int count) {
         return Stream.generate(() -> rotation.next(0))
                 .limit(count)
-                .map(address -> address.isUnresolved() ? 0 : (int) address.getAddress().getAddress()[3])
+                .map(address ->
+                        address.isUnresolved() ? 0 : (int) address.getAddress().getAddress()[3])
                 .toList();
     }
 
@@ -47,7 +53,9 @@ class ServerRotationTest {
         for (int i = 0; i + 5 <= tried.size(); i++) {
             assertThat(tried.subList(i, i + 5)).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
         }
-        assertThat(rotation.next(0).getHostString()).as("the name that TLS verifies").isEqualTo("zk");
+        assertThat(rotation.next(0).getHostString())
+                .as("the name that TLS verifies")
+                .isEqualTo("zk");
     }
 
     @Test

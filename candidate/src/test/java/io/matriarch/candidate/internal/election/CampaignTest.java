@@ -44,7 +44,15 @@ class CampaignTest extends CampaignSteps {
     @Test
     void missingRoot_isReportedWithTheChroot() {
         Campaign lost = campaign(new CampaignSettings(
-                "/race", ZnodeNaming.CANDIDATE, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL, "/no/such", null));
+                "/race",
+                ZnodeNaming.CANDIDATE,
+                0,
+                false,
+                CampaignGoal.LEAD,
+                true,
+                CampaignSettings.ALL,
+                "/no/such",
+                null));
         step(lost, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(lost, new CampaignEvent.Listed(generation, Code.NONODE, List.of()));
         String why = "creating /race: the chroot of the connect string does not exist: create /no/such first";

@@ -1,6 +1,5 @@
 package io.matriarch.candidate.internal.election;
 
-import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ZnodeNaming;
 import java.util.List;
 import java.util.function.Consumer;

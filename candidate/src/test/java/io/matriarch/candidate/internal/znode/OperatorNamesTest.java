@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.znode;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -10,25 +12,48 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class OperatorNamesTest {
     private static final List<String> FRAGMENTS = List.of(
-            "web", "7", "-", "_", ".", "-p9-", "-lock-", "-latch-", "-read-", "__lock__", "-__READ__", "/", " ", "é", "@", "\n", "0000000001");
+            "web",
+            "7",
+            "-",
+            "_",
+            ".",
+            "-p9-",
+            "-lock-",
+            "-latch-",
+            "-read-",
+            "__lock__",
+            "-__READ__",
+            "/",
+            " ",
+            "é",
+            "@",
+            "\n",
+            "0000000001");
 
     @Test
     void anyHostName_leavesLayoutPriorityAndSequenceIntact() {
         Random random = new Random(1);
         for (int i = 0; i < 500; i++) {
-            String host = random.ints(random.nextInt(20), 0, FRAGMENTS.size()).mapToObj(FRAGMENTS::get).collect(Collectors.joining());
-            for (ZnodeNaming naming : Stream.of(ZnodeNaming.values()).filter(ZnodeNaming::isProtected).toList()) {
+            String host = random.ints(random.nextInt(20), 0, FRAGMENTS.size())
+                    .mapToObj(FRAGMENTS::get)
+                    .collect(Collectors.joining());
+            for (ZnodeNaming naming : Stream.of(ZnodeNaming.values())
+                    .filter(ZnodeNaming::isProtected)
+                    .toList()) {
                 String name = naming.prefix(new UUID(i, i), i % 3, new ProcessIdentity(i, host)) + "0000000042";
 
                 assertThat(name).matches("[\\w.~@-]+");
-                assertThat(Stream.of(ZnodeNaming.values()).filter(any -> any.isNameOf(name))).as(name).containsExactly(naming);
+                assertThat(Stream.of(ZnodeNaming.values()).filter(any -> any.isNameOf(name)))
+                        .as(name)
+                        .containsExactly(naming);
                 assertThat(ZnodeNaming.priorityOf(name)).as(name).isEqualTo(i % 3);
                 assertThat(SequenceNumber.of(name)).as(name).isEqualTo(42);
-                assertThat(ProcessIdentity.inName(name).map(ProcessIdentity::pid)).as(name).contains((long) i);
+                assertThat(ProcessIdentity.inName(name).map(ProcessIdentity::pid))
+                        .as(name)
+                        .contains((long) i);
             }
         }
     }
@@ -38,8 +63,10 @@ class OperatorNamesTest {
     void ordinaryHostName_isReadBackUnchanged(String host) {
         ProcessIdentity process = new ProcessIdentity(4711, host);
         for (ZnodeNaming naming : List.of(ZnodeNaming.CANDIDATE, ZnodeNaming.KAZOO)) {
-            assertThat(ProcessIdentity.inName(naming.prefix(UUID.randomUUID(), 5, process))).contains(process);
-            assertThat(ProcessIdentity.inName(naming.prefix(UUID.randomUUID(), 5, null))).isEmpty();
+            assertThat(ProcessIdentity.inName(naming.prefix(UUID.randomUUID(), 5, process)))
+                    .contains(process);
+            assertThat(ProcessIdentity.inName(naming.prefix(UUID.randomUUID(), 5, null)))
+                    .isEmpty();
         }
     }
 

@@ -125,7 +125,8 @@ class MixedCandidatesMatrix {
             await().atMost(BOUND).until(() -> line(path).size() == count);
         }
         assertThat(line(path)).as("in the order of entering").isEqualTo(names());
-        // A request for a leader that is gone stays until the operator's command ends. No library may take it for a candidate.
+        // A request for a leader that is gone stays until the operator's command ends. No library may take it for a
+        // candidate.
         request(path, 99, OptionalLong.empty());
         for (int i = 0; i < CONTENDERS; i++) {
             awaitTheFirstLeads(path, contenders.get(i));

@@ -52,13 +52,19 @@ public final class ClientProbe {
 
     /** Takes a root path, the plaintext port and the TLS port. The stores are in ZooKeeper's system properties. */
     public static void main(String[] arguments) {
-        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> System.out.println(PREFIX + "uncaught: " + thrown));
-        ClientProbe probe = new ClientProbe(arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
-        try (ElectionSession session = ElectionSession.builder("127.0.0.1:" + probe.port).start()) {
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, thrown) -> System.out.println(PREFIX + "uncaught: " + thrown));
+        ClientProbe probe =
+                new ClientProbe(arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+        try (ElectionSession session =
+                ElectionSession.builder("127.0.0.1:" + probe.port).start()) {
             print("election", () -> probe.election(session));
-            print("lock", () -> session.lock(probe.root + "/lock").tryAcquire(TIMEOUT).isPresent());
+            print(
+                    "lock",
+                    () -> session.lock(probe.root + "/lock").tryAcquire(TIMEOUT).isPresent());
             print("job", () -> probe.job(session));
-            print("tree", () -> session.watchTree(probe.root + "/lock", event -> {}).awaitComplete(TIMEOUT));
+            print("tree", () -> session.watchTree(probe.root + "/lock", event -> {})
+                    .awaitComplete(TIMEOUT));
         }
         print("lost reply", probe::lostReply);
         print("host provider", probe::hostProvider);
@@ -96,8 +102,10 @@ public final class ClientProbe {
 
     private boolean job(ElectionSession session) throws InterruptedException {
         CountDownLatch runs = new CountDownLatch(2);
-        try (ScheduledJob job = session.job(root + "/job", Schedule.every(Duration.ofMillis(100)), due -> runs.countDown())) {
-            return runs.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS) && !job.runs().isEmpty();
+        try (ScheduledJob job =
+                session.job(root + "/job", Schedule.every(Duration.ofMillis(100)), due -> runs.countDown())) {
+            return runs.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    && !job.runs().isEmpty();
         }
     }
 
@@ -105,7 +113,9 @@ public final class ClientProbe {
     private boolean lostReply() throws InterruptedException {
         try (ClientProxy proxy = new ClientProxy(port)) {
             proxy.dropReply(ZooDefs.OpCode.create);
-            try (Candidacy candidacy = Candidacy.builder(proxy.connectString(), root + "/mesos").layout(Layout.MESOS).start()) {
+            try (Candidacy candidacy = Candidacy.builder(proxy.connectString(), root + "/mesos")
+                    .layout(Layout.MESOS)
+                    .start()) {
                 return candidacy.awaitLeadership(TIMEOUT).isPresent() && !proxy.isDropPending();
             }
         }
@@ -122,7 +132,8 @@ public final class ClientProbe {
     private boolean srv() throws IOException, InterruptedException {
         try (SrvResponder dns = new SrvResponder(port)) {
             System.setProperty("dns.server", dns.address());
-            try (ElectionSession session = ElectionSession.builder("dns-srv://servers.test.").start()) {
+            try (ElectionSession session =
+                    ElectionSession.builder("dns-srv://servers.test.").start()) {
                 if (!election(session) || !hasRefreshThread()) {
                     return false;
                 }
@@ -132,14 +143,18 @@ public final class ClientProbe {
     }
 
     private static boolean hasRefreshThread() {
-        return Thread.getAllStackTraces().keySet().stream().anyMatch(thread -> thread.getName().startsWith("DnsSrvRefresh"));
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().startsWith("DnsSrvRefresh"));
     }
 
     private String tlsFailure() throws Exception {
         ZKClientConfig settings = tls();
         settings.setProperty("zookeeper.ssl.trustStore.location", "");
         CompletableFuture<String> warning = new CompletableFuture<>();
-        ElectionSession session = ElectionSession.builder("127.0.0.1:" + tlsPort).clientConfig(settings).onWarning(warning::complete).start();
+        ElectionSession session = ElectionSession.builder("127.0.0.1:" + tlsPort)
+                .clientConfig(settings)
+                .onWarning(warning::complete)
+                .start();
         try (session) {
             return warning.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
@@ -153,30 +168,42 @@ public final class ClientProbe {
         Path keys = Path.of(System.getProperty("zookeeper.ssl.keyStore.location"));
         Path trust = Path.of(System.getProperty("zookeeper.ssl.trustStore.location"));
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket server = KeyStores.contexts("TLS", keys, trust).get().getServerSocketFactory().createServerSocket(0, 1, loopback)) {
+        try (ServerSocket server = KeyStores.contexts("TLS", keys, trust)
+                .get()
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, loopback)) {
             new Thread(new FutureTask<>(() -> {
-                try (Socket accepted = server.accept()) {
-                    return accepted.getInputStream().read();
-                }
-            })).start();
-            return String.valueOf(TlsSocket.whyNot(new Socket(loopback, server.getLocalPort()), "localhost", settings, 30_000));
+                        try (Socket accepted = server.accept()) {
+                            return accepted.getInputStream().read();
+                        }
+                    }))
+                    .start();
+            return String.valueOf(
+                    TlsSocket.whyNot(new Socket(loopback, server.getLocalPort()), "localhost", settings, 30_000));
         }
     }
 
     private boolean silentServer(int target, ZKClientConfig settings) throws InterruptedException {
-        List<TcpProxy> proxies = Stream.generate(() -> new TcpProxy(target)).limit(3).toList();
+        List<TcpProxy> proxies =
+                Stream.generate(() -> new TcpProxy(target)).limit(3).toList();
         String servers = proxies.stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
-        try (Candidacy candidacy = Candidacy.builder(servers, root + "/silent-" + target).clientConfig(settings).start()) {
+        try (Candidacy candidacy = Candidacy.builder(servers, root + "/silent-" + target)
+                .clientConfig(settings)
+                .start()) {
             Leadership leadership = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
             TcpProxy silent = inUse(proxies);
             silent.dropTraffic();
-            return !Await.isTrueWithin(PAST_THE_LEASE, () -> !leadership.isCurrent()) && !inUse(proxies).equals(silent);
+            return !Await.isTrueWithin(PAST_THE_LEASE, () -> !leadership.isCurrent())
+                    && !inUse(proxies).equals(silent);
         } finally {
             proxies.forEach(TcpProxy::close);
         }
     }
 
     private static TcpProxy inUse(List<TcpProxy> proxies) {
-        return proxies.stream().filter(proxy -> proxy.lastSentNanos() != 0).max(Comparator.comparingLong(TcpProxy::lastSentNanos)).orElseThrow();
+        return proxies.stream()
+                .filter(proxy -> proxy.lastSentNanos() != 0)
+                .max(Comparator.comparingLong(TcpProxy::lastSentNanos))
+                .orElseThrow();
     }
 }

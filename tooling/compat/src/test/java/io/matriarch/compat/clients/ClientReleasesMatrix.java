@@ -65,7 +65,10 @@ class ClientReleasesMatrix {
     static void startServer(@TempDir Path directory) throws IOException {
         TlsSetup tls = new TlsSetup(directory);
         int tlsPort = FreePorts.next();
-        EnsembleProcess ensemble = SERVERS.create("server", List.of(Servers.underTest()), options -> tls.serving(options, tlsPort, tls.issue("server", TlsSetup.LOOPBACK)));
+        EnsembleProcess ensemble = SERVERS.create(
+                "server",
+                List.of(Servers.underTest()),
+                options -> tls.serving(options, tlsPort, tls.issue("server", TlsSetup.LOOPBACK)));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         ports = List.of(String.valueOf(ensemble.server(1).clientAddress().getPort()), String.valueOf(tlsPort));
@@ -86,7 +89,8 @@ class ClientReleasesMatrix {
         for (Path entry : classPath(version)) {
             urls.add(entry.toUri().toURL());
         }
-        try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader loader =
+                new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             assertThat(new Linkage(locationOf(Candidacy.class)).broken(loader))
                     .containsExactlyInAnyOrderElementsOf(minorOf(version) < 6 ? SINCE_3_6 : List.of());
         }
@@ -95,7 +99,8 @@ class ClientReleasesMatrix {
     @ParameterizedTest
     @MethodSource("versions")
     void features_workOrNameTheClientThatTheyNeed(String version) throws Exception {
-        String classPath = classPath(version).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        String classPath =
+                classPath(version).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         ProcessResult result = ProcessCommand.java(classPath, ClientProbe.class.getName(), jvmOptions)
                 .arguments("/" + version)
                 .arguments(ports)
@@ -108,7 +113,8 @@ class ClientReleasesMatrix {
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, second) -> first));
 
         assertThat(outcomes).doesNotContainKey("uncaught");
-        for (String scenario : List.of("election", "lock", "job", "lost reply", "host provider", "silent server", "silent TLS server")) {
+        for (String scenario : List.of(
+                "election", "lock", "job", "lost reply", "host provider", "silent server", "silent TLS server")) {
             assertThat(outcomes).containsEntry(scenario, "true");
         }
         for (String scenario : List.of("TLS failure", "wrong host", "wrong host in FIPS mode")) {
@@ -132,7 +138,13 @@ class ClientReleasesMatrix {
 
     private static List<Path> classPath(String version) throws IOException, URISyntaxException {
         try (Stream<Path> jars = Files.list(Path.of("target", "apache", version))) {
-            return Stream.concat(jars, Stream.of(locationOf(Candidacy.class), locationOf(TcpProxy.class), locationOf(ClientProbe.class))).toList();
+            return Stream.concat(
+                            jars,
+                            Stream.of(
+                                    locationOf(Candidacy.class),
+                                    locationOf(TcpProxy.class),
+                                    locationOf(ClientProbe.class)))
+                    .toList();
         }
     }
 

@@ -34,7 +34,8 @@ final class Linkage {
     Linkage(Path library) throws IOException {
         try (FileSystem jar = Files.isDirectory(library) ? null : FileSystems.newFileSystem(library);
                 Stream<Path> files = Files.walk(jar == null ? library : jar.getPath("/"))) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".class")).toList()) {
                 collect(file.getFileName().toString().replace(".class", ""), constants(Files.readAllBytes(file)));
             }
         }
@@ -100,7 +101,9 @@ final class Linkage {
                 return List.of(owner.getConstructor(type.parameterArray()).getModifiers());
             }
             Method method = owner.getMethod(reference.member, type.parameterArray());
-            return method.getReturnType() == type.returnType() ? List.of(method.getModifiers() & Modifier.STATIC) : List.of();
+            return method.getReturnType() == type.returnType()
+                    ? List.of(method.getModifiers() & Modifier.STATIC)
+                    : List.of();
         } catch (ReflectiveOperationException | TypeNotPresentException e) {
             return List.of();
         }

@@ -63,7 +63,8 @@ final class LeaseFleet extends HoldingFleet {
                 session.candidacy(resource)
                         .whileLeading(leadership -> lead(instance, resource, leadership))
                         .start();
-            case JOB -> session.job(resource, SCHEDULE).start((due, leadership) -> lead(instance, resource, leadership));
+            case JOB ->
+                session.job(resource, SCHEDULE).start((due, leadership) -> lead(instance, resource, leadership));
             case SHARE ->
                 session.share(path, ShareFleet.PARTS)
                         .start((part, leadership) -> lead(instance, "part " + part, leadership));

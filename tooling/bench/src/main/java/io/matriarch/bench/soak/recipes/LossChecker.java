@@ -44,7 +44,8 @@ final class LossChecker {
     LossChecker(StallClock clock, Duration timeout, List<Hold> holds, Set<Long> sessionsOnVictims) {
         this.clock = clock;
         this.timeout = timeout;
-        this.holds = holds.stream().filter(hold -> hold.isValid().getAsBoolean()).toList();
+        this.holds =
+                holds.stream().filter(hold -> hold.isValid().getAsBoolean()).toList();
         this.sessionsOnVictims = sessionsOnVictims;
         this.start = clock.read();
         this.beforeRecent = start;

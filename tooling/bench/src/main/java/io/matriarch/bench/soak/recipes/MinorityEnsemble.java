@@ -97,7 +97,8 @@ final class MinorityEnsemble implements AutoCloseable {
 
     /** Returns whether a victim has found a way around the proxies. Call when the fault has lasted for longer than syncLimit. */
     boolean hasLeak() {
-        return cutsPeers() && victims.stream().anyMatch(victim -> victim.status().isPresent());
+        return cutsPeers()
+                && victims.stream().anyMatch(victim -> victim.status().isPresent());
     }
 
     /** Ends the fault, without waiting for the victims to serve. */

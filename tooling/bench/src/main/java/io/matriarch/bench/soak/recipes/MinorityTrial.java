@@ -127,8 +127,9 @@ final class MinorityTrial {
         List<CaseResult> results = new ArrayList<>();
         for (HoldingFleet fleet : fleets) {
             Deployment deployment = fleet.context.deployment();
-            Outcome outcome =
-                    notStarted.getOrDefault(fleet, outcomes.apply(deployment)).withViolations(fleet.safety.violations());
+            Outcome outcome = notStarted
+                    .getOrDefault(fleet, outcomes.apply(deployment))
+                    .withViolations(fleet.safety.violations());
             results.add(new CaseResult(fault, deployment, "", outcome, counts.apply(deployment)));
         }
         return results;

@@ -64,7 +64,11 @@ final class Partition implements AutoCloseable {
             in.skipNBytes(in.readInt());
             byte[] bytes = address.getBytes(StandardCharsets.US_ASCII);
             byte[] message = new byte[2 * Long.BYTES + Integer.BYTES + bytes.length];
-            ByteBuffer.wrap(message).putLong(version).putLong(sid).putInt(bytes.length).put(bytes);
+            ByteBuffer.wrap(message)
+                    .putLong(version)
+                    .putLong(sid)
+                    .putInt(bytes.length)
+                    .put(bytes);
             receiver.write(message);
             in.transferTo(receiver);
         }

@@ -135,7 +135,9 @@ record ProgressReport(ProgressSettings settings, List<CaseResult> results, Map<F
     private String command(CaseResult result) {
         return "bin/matriarch soak recipes --seed " + settings.seed() + " --flavor "
                 + settings.flavor().name().toLowerCase(Locale.ROOT) + " --servers " + settings.servers()
-                + (result.fault().strikesMinority() ? "" : " --session-timeout " + settings.timeout().toMillis())
+                + (result.fault().strikesMinority()
+                        ? ""
+                        : " --session-timeout " + settings.timeout().toMillis())
                 + " --faults " + result.fault() + " --recipes "
                 + result.deployment().recipe() + " --instances "
                 + result.deployment().instances()

@@ -53,8 +53,8 @@ final class ProgressRun {
             inOutage.add(new Deployment(recipe, 2));
             inOther.add(new Deployment(recipe, List.of(1, 2, 5).get(random.nextInt(3))));
         }
-        List<Fault> others = new ArrayList<>(
-                EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
+        List<Fault> others =
+                new ArrayList<>(EnumSet.complementOf(EnumSet.of(Fault.OUTAGE_2, Fault.OUTAGE_4, Fault.LOST_QUORUM)));
         List<Fault> ofMinority = others.stream().filter(Fault::strikesMinority).toList();
         others.removeAll(ofMinority);
         Map<Fault, List<Deployment>> plan = new LinkedHashMap<>();

@@ -137,7 +137,12 @@ public final class RecipesCommand implements Callable<Integer> {
                 files.toAbsolutePath());
         out.printf(
                 "seed %d: %d servers of %s, session timeout %d ms (%d ms if a minority fails); files in %s%n",
-                settings.seed(), servers, flavor.label(), timeoutMillis, MinorityTrial.TIMEOUT.toMillis(), settings.directory());
+                settings.seed(),
+                servers,
+                flavor.label(),
+                timeoutMillis,
+                MinorityTrial.TIMEOUT.toMillis(),
+                settings.directory());
         out.flush();
         ProgressReport report = new ProgressRun(settings, ATTEMPTS, Integer.MAX_VALUE, line -> {
                     err.println(line);

@@ -75,7 +75,8 @@ class LossCheckerTest {
     @Test
     void deployments_areJudgedSeparately() throws Exception {
         Deployment jobs = new Deployment(Recipe.JOB, 1);
-        LossChecker checker = watch(hold(ON_VICTIM, 4400), new LossChecker.Hold(jobs, 1, "/job", ON_VICTIM, () -> true));
+        LossChecker checker =
+                watch(hold(ON_VICTIM, 4400), new LossChecker.Hold(jobs, 1, "/job", ON_VICTIM, () -> true));
         assertThat(checker.outcome(jobs).verdict()).isEqualTo(Outcome.Verdict.WORKS);
         assertThat(checker.count(jobs)).isEqualTo(new LeaseCount(1, 1, 0));
     }

@@ -69,7 +69,8 @@ class ProgressReportTest {
     void lossInAnInconclusiveAttempt_staysInTheReport() {
         Deployment job = new Deployment(Recipe.JOB, 1);
         Outcome kept = new Outcome(Outcome.Verdict.WORKS, Duration.ZERO, "");
-        CaseResult first = new CaseResult(Fault.KILL_LEADER, job, "", Outcome.inconclusive(""), new LeaseCount(1, 1, 1));
+        CaseResult first =
+                new CaseResult(Fault.KILL_LEADER, job, "", Outcome.inconclusive(""), new LeaseCount(1, 1, 1));
         CaseResult second = new CaseResult(Fault.KILL_LEADER, job, "", kept, new LeaseCount(1, 1, 0));
         ProgressReport report = new ProgressReport(SETTINGS, List.of(first.followedBy(second)), Map.of());
         assertThat(report.exitCode()).isZero();
