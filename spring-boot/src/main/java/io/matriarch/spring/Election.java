@@ -169,10 +169,11 @@ final class Election {
         draining = candidacy.leadership().orElse(null);
     }
 
+    /** As at shutdown, only the containers are awaited. A call may run until it is interrupted, and would delay all other work. */
     private void drain(Leadership leadership) {
         draining = leadership;
         Monitors.poll(
-                () -> isIdle() || !leadership.isCurrent(),
+                () -> hasStoppedContainers() || !leadership.isCurrent(),
                 System.nanoTime() + drainTimeout().toNanos());
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.candidate.Leadership;
 import io.matriarch.junit.VerifyTier;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -35,36 +36,40 @@ class StepDownTest extends ApplicationFixture {
     }
 
     @Test
-    void operatorsRequest_letsRunningCallsAndTheirNestedCallsFinish() throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(Guarded.class));
-        Guarded guarded = context.getBean(Guarded.class);
+    void operatorsRequest_interruptsCallsAsAShutdownDoes_andWaitsForThem() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class).properties("matriarch.candidate.shutdown-timeout=10m"));
         Candidacy rival = rival(path);
-        CompletableFuture<Void> call = inThread(() -> guarded.run(() -> {
-            journal.add("started");
-            journal.hang();
-            guarded.run(() -> journal.add("nested"));
-        }));
-        journal.await("started");
-        assertStillHeld(requestStepDown(context));
+        CompletableFuture<Void> call = hangIn(context);
+        Leadership leadership = requestStepDown(context);
+        journal.await("interrupted");
+        assertStillHeld(leadership);
         journal.release();
         call.join();
         journal.await("rival leads");
-        assertThat(journal.entries()).containsExactly("started", "nested", "rival leads");
+        assertThat(journal.entries()).containsSubsequence("ended", "rival leads");
         rival.close();
-        eventually(() -> assertThat(guarded.leadership()).isPresent());
+        eventually(() -> assertThat(context.getBean(Guarded.class).leadership()).isPresent());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void drain_endsAtTheShutdownTimeout(boolean isRequested) throws Exception {
+    @Test
+    void drain_letsRunningCallsAndTheirNestedCallsFinish() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Guarded.class).properties(BOTH));
+        Guarded guarded = context.getBean(Guarded.class);
+        guarded.run(() -> {
+            AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+            guarded.run(() -> journal.add("nested"));
+        });
+        guarded.run(() -> journal.add("new"));
+        assertThat(journal.entries()).containsExactly("nested");
+    }
+
+    @Test
+    void drain_endsAtTheShutdownTimeout() throws Exception {
         ConfigurableApplicationContext context =
                 runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
         CompletableFuture<Void> unused = hangIn(context);
-        if (isRequested) {
-            requestStepDown(context);
-        } else {
-            AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
-        }
+        AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
         journal.await("interrupted");
     }
 
