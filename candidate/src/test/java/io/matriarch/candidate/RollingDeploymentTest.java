@@ -523,7 +523,7 @@ class RollingDeploymentTest {
         // Only version 3 reads the position that the paused leader has stored. The others catch up from the last run.
         Instant from = old == Version.V3 ? skipped : manual;
         assertThat(byOld).isSorted().doesNotHaveDuplicates().allMatch(due -> due.isAfter(from));
-        assertThat(byOld).allMatch(due -> due.getNano() % PERIOD.toNanos() == 0);
+        assertThat(byOld).allMatch(due -> Duration.between(Instant.EPOCH, due).toNanos() % PERIOD.toNanos() == 0);
         assertThat(job.runs()).contains(new Run(manual, "DONE")).isEqualTo(paused.runs());
         assertThat(observer.exists(ignored, false)).isNotNull();
     }
