@@ -295,6 +295,8 @@ public final class ElectionSession implements AutoCloseable {
          * Has the clients made by {@code factory}, which decides about their class, hosts and settings. It is asked once for each new
          * session, on a thread of its own, and each client is closed with its session. That includes the temporary sessions that
          * try a very long list of children, or check during an outage whether the servers have lost their data.
+         *
+         * <p>The library cannot move such a client away from a silent server before its leases end. Prefer {@link #clientConfig}.
          */
         public Builder clientFactory(ClientFactory factory) {
             client.factory(Objects.requireNonNull(factory, "factory"));

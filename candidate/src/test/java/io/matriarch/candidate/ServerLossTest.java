@@ -78,11 +78,9 @@ class ServerLossTest {
         assertThat(leadership.isCurrent()).as("the lease is valid").isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void silentServer_isLeftAndNamed(boolean hasFactory) throws Exception {
-        ElectionSession.Builder builder = through(3);
-        try (ElectionSession session = (hasFactory ? builder.clientFactory(ZooKeeper::new) : builder).start()) {
+    @Test
+    void silentServer_isLeftAndNamed() throws Exception {
+        try (ElectionSession session = through(3).start()) {
             Leadership leadership = lead(session);
             TcpProxy used = proxies.stream()
                     .filter(proxy -> proxy.lastSentNanos() != 0)
@@ -110,42 +108,28 @@ class ServerLossTest {
     }
 
     @Test
-    void loadBalancer_thatChoosesASilentServerAgain_isAskedOnceMore() throws Exception {
+    void loadBalancer_thatChoosesASilentServerAfterACrash_isAskedOnceMore() throws Exception {
         try (ElectionSession session = through(3).hosts(() -> new InOrder(1)).start()) {
             Leadership leadership = lead(session);
 
-            proxies.subList(0, 2).forEach(TcpProxy::dropTraffic);
-
-            assertRenewed(leadership);
-        }
-    }
-
-    /** The fourth proxy stands for the first server after the election. */
-    @Test
-    void slowElection_duringWhichNoServerResponds_leavesTimeForOneMoreAttempt() throws Exception {
-        try (ElectionSession session = through(4).hosts(() -> new InOrder(3)).start()) {
-            Leadership leadership = lead(session);
-
-            proxies.subList(0, 3).forEach(TcpProxy::dropTraffic);
+            proxies.get(1).dropTraffic();
+            proxies.get(0).close();
 
             assertRenewed(leadership);
         }
     }
 
     @Test
-    void secondServer_thatAcceptsTheSessionButCommitsNothing_isLeftInTime() throws Exception {
+    void slowElection_duringWhichNoServerCommits_isOutlasted() throws Exception {
         CompletableFuture<ClientProxy.Cut> healed = new CompletableFuture<>();
         try (ClientProxy proxy = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(proxy.connectString())
-                        .sessionTimeout(SESSION_TIMEOUT)
-                        .start()) {
+                ElectionSession session = ElectionSession.builder(proxy.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
             Leadership leadership = lead(session);
             AtomicInteger writes = new AtomicInteger();
 
-            // A request that is held also holds the rest of its connection.
-            proxy.intercept(request -> request.operation() == OpCode.multi && writes.incrementAndGet() <= 2
-                    ? healed.join()
-                    : ClientProxy.Cut.NONE);
+            // Holds the confirmation and two probes, each with the rest of its connection.
+            proxy.intercept(request ->
+                    request.operation() == OpCode.multi && writes.incrementAndGet() <= 3 ? healed.join() : ClientProxy.Cut.NONE);
 
             assertRenewed(leadership);
         } finally {
@@ -154,33 +138,22 @@ class ServerLossTest {
     }
 
     @Test
-    void ensembleThatIsSlowEverywhere_costsOneMoveAndNoLease() throws Exception {
+    void ensembleThatIsSlowEverywhere_costsNeitherTheConnectionNorTheLease() throws Exception {
         try (ClientProxy slow = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(slow.connectString())
-                        .sessionTimeout(SESSION_TIMEOUT)
-                        .start()) {
+                ElectionSession session = ElectionSession.builder(slow.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
             Leadership leadership = lead(session);
             await().until(() -> server.watchedPaths("/race").contains("/race")); // the leader's record has been sent
-            AtomicInteger connects = new AtomicInteger();
-            slow.intercept(new ClientProxy.Interceptor() {
-                @Override
-                public ClientProxy.Cut on(ClientProxy.Request request) {
-                    long delayMillis = request.operation() == OpCode.multi ? SESSION_TIMEOUT.toMillis() / 7 : 0;
-                    return new CompletableFuture<ClientProxy.Cut>()
-                            .completeOnTimeout(ClientProxy.Cut.NONE, delayMillis, TimeUnit.MILLISECONDS)
-                            .join();
-                }
 
-                @Override
-                public ClientProxy.Cut onConnect() {
-                    connects.incrementAndGet();
-                    return ClientProxy.Cut.NONE;
-                }
-            });
+            slow.intercept(request -> new CompletableFuture<ClientProxy.Cut>()
+                    .completeOnTimeout(
+                            ClientProxy.Cut.NONE,
+                            request.operation() == OpCode.multi ? SESSION_TIMEOUT.toMillis() / 5 : 0,
+                            TimeUnit.MILLISECONDS)
+                    .join());
 
             assertRenewed(leadership);
             assertRenewed(leadership);
-            assertThat(connects.get()).isLessThanOrEqualTo(1);
+            assertThat(events).noneMatch(CandidacyEvent.Disconnected.class::isInstance);
         }
     }
 

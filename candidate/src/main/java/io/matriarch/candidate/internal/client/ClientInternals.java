@@ -11,8 +11,6 @@ import org.apache.zookeeper.ZooKeeper;
  * ReflectiveOperationException if they are missing or not accessible.
  */
 public final class ClientInternals {
-    private static final Pattern SERVER = Pattern.compile("remoteserver:[^/ ]*/(\\S+)");
-
     private ClientInternals() {}
 
     /** Returns the highest zxid that the client has seen, or 0. */
@@ -20,14 +18,8 @@ public final class ClientInternals {
         return connection(client).getLastZxid();
     }
 
-    /** Returns the address of the client's server, for messages. */
-    public static String server(ZooKeeper client) {
-        Matcher found = SERVER.matcher(client.toString());
-        return found.find() ? found.group(1) : "(unknown)";
-    }
-
     /** Makes the client leave its server as it does after a read timeout. The next connection restores that timeout. Does not block. */
-    public static void timeOutConnection(ZooKeeper client) throws ReflectiveOperationException {
+    static void timeOutConnection(ZooKeeper client) throws ReflectiveOperationException {
         field(ClientCnxn.class, "readTimeout").setInt(connection(client), 0);
         // A request wakes the client's send thread, and makes the new value visible to it.
         client.exists("/", false, (code, path, context, stat) -> {}, null);

@@ -35,9 +35,6 @@ public final class ClientSettings {
     private @Nullable ZKClientConfig settings;
     private @Nullable ClientFactory factory;
 
-    /** Wraps the user's HostProvider for the current session. */
-    private volatile @Nullable RecordingHostProvider seenHosts;
-
     /** Each element adds one set of credentials to a client. */
     private final List<Consumer<ZooKeeper>> credentials = new ArrayList<>();
 
@@ -137,12 +134,7 @@ public final class ClientSettings {
     }
 
     public ZooKeeper newClient(Watcher watcher) throws IOException {
-        return authenticated(create(watcher, seen -> seenHosts = seen));
-    }
-
-    /** A client for a short side task. The last will does not cover it. */
-    public ZooKeeper newTemporaryClient(Watcher watcher) throws IOException {
-        return authenticated(create(watcher, seen -> {}));
+        return authenticated(create(watcher));
     }
 
     private ZooKeeper authenticated(ZooKeeper client) throws IOException {
@@ -153,7 +145,7 @@ public final class ClientSettings {
         return client;
     }
 
-    private ZooKeeper create(Watcher watcher, Consumer<RecordingHostProvider> hostsInUse) throws IOException {
+    private ZooKeeper create(Watcher watcher) throws IOException {
         ClientFactory own = factory;
         if (own != null) {
             return own.newClient(connectString, timeoutMillis, watcher);
@@ -167,34 +159,30 @@ public final class ClientSettings {
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
         HostProvider provider = chosen == null ? null : chosen.get();
         if (provider != null) {
-            return open(watcher, recording(provider, hostsInUse), effective);
+            return open(watcher, provider, effective);
         }
         if (ConnectString.isSrv(connectString)) {
             SrvHosts srv = new SrvHosts(connectString, effective);
-            return srv.open(watcher, closing -> open(closing, recording(srv.provider(), hostsInUse), effective));
+            return srv.open(watcher, closing -> open(closing, srv.provider(), effective));
         }
         return open(watcher, new ServerRotation(servers().addresses(), InetAddress::getAllByName), effective);
     }
 
-    private static HostProvider recording(HostProvider provider, Consumer<RecordingHostProvider> hostsInUse) {
-        RecordingHostProvider seen = new RecordingHostProvider(provider);
-        hostsInUse.accept(seen);
-        return seen;
-    }
-
     private ZooKeeper open(Watcher watcher, HostProvider provider, ZKClientConfig effective) throws IOException {
+        String servers = ConnectString.forClient(connectString);
         return new LeaseAwareClient(
-                ConnectString.forClient(connectString), timeoutMillis, watcher, provider, effective);
+                servers, timeoutMillis, watcher, new ConnectionAttempts(provider), effective,
+                one -> authenticated(new ZooKeeper(servers, timeoutMillis, event -> {}, false, one, effective)));
     }
 
     /** Returns the last will for the session of {@code client}. */
     public LastWill willOf(ZooKeeper client, List<InetSocketAddress> named) {
-        RecordingHostProvider seen = seenHosts;
+        boolean hasProvider = hosts != null || ConnectString.isSrv(connectString);
         return new LastWill(
                 client.getSessionId(),
                 client.getSessionPasswd(),
                 client.getSessionTimeout(),
-                seen == null ? named : seen.seen(),
+                hasProvider && client instanceof LeaseAwareClient own ? own.server().stream().toList() : named,
                 client.getClientConfig().getBoolean(ZKClientConfig.SECURE_CLIENT));
     }
 }

@@ -13,9 +13,13 @@ record ReconnectPlan(int sessionTimeoutMillis, long leftMillis, int servers) {
     /** Lets the client's Netty socket finish closing, which would otherwise abort the next attempt. */
     private static final long FIRST_PAUSE_MILLIS = 25;
 
-    /** The timeout of the next attempt. It leaves time for another, because a healthy server is silent too until it has a leader. */
-    int attemptMillis() {
-        return (int) Math.max(sessionTimeoutMillis / 16, leftMillis / neededAttempts());
+    /**
+     * The timeout of the next attempt. It leaves time for another, because a healthy server is silent too until it has a leader.
+     *
+     * @param isProbed whether the address has just committed a write, which settles the matter unless it is a load balancer
+     */
+    int attemptMillis(boolean isProbed) {
+        return (int) Math.max(sessionTimeoutMillis / 16, isProbed && servers >= 3 ? leftMillis : leftMillis / neededAttempts());
     }
 
     /** The minimum pause after this many failed attempts. It grows once a minority no longer explains the failures. */

@@ -1,60 +1,56 @@
 package io.matriarch.candidate.internal.election;
 
-import io.matriarch.candidate.internal.client.ClientInternals;
 import io.matriarch.candidate.internal.client.LeaseAwareClient;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.session.SessionListener;
 import io.matriarch.candidate.internal.znode.ResultCodes;
-import java.util.HashSet;
-import java.util.Set;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the session to another server if its server has not committed a confirmation by the time the next one is due (ADR 8). ZooKeeper's
- * client would leave a silent server only after the leases have ended, and stays even longer with one that has lost the quorum.
+ * Moves the session if another server commits a write while a confirmation is still waiting (ADR 8). ZooKeeper's client would leave a
+ * silent server only after the leases have ended, and stays even longer with one that has lost the quorum.
  *
- * <p>A move does not help if the whole ensemble is slow. The timeout therefore grows to twice the previous wait, as far as that leaves
- * time for one more move. Used on the session's thread.
+ * <p>The connection is kept until a probe has succeeded. If the whole ensemble or the network is slow, a move would only discard the
+ * confirmation that is closest to its reply. Used on the session's thread.
  */
 final class ConfirmationTimeout implements SessionListener {
+    /** As many as fit into the rest of a lease. */
+    private static final int MAX_PROBES = 5;
+
     private final Session session;
 
-    /** The confirmations in flight on the current connection. */
-    private final Set<Confirmation> timed = new HashSet<>();
+    /** The confirmations in flight on the current connection, oldest first. Only the oldest causes probes. */
+    private final Deque<Confirmation> timed = new ArrayDeque<>();
 
     /** The granted session timeout while the session is connected and not moving, and otherwise 0. */
     private int grantedMillis;
 
     private long previousWaitNanos;
 
-    /** When the leases end without another confirmation. Written on the client's event thread. */
-    private volatile long leasesEndNanos = System.nanoTime();
-
     ConfirmationTimeout(Session session) {
         this.session = session;
     }
 
-    /** Starts the timer of a confirmation that is about to be sent. */
+    /** Starts the timer of a confirmation that is about to be sent. Returns null for a client from the user's factory. */
+    @Nullable
     Confirmation start(ZooKeeper client) {
-        Confirmation confirmation = new Confirmation(client, nextTimeoutNanos());
+        if (!(client instanceof LeaseAwareClient movable)) {
+            return null;
+        }
+        Confirmation confirmation = new Confirmation(movable);
         if (grantedMillis > 0) {
             timed.add(confirmation);
-            // Two timers in a row: after a pause of this process, the client gets time to read a reply that has
-            // arrived.
-            confirmation.afterHalf(() -> confirmation.afterHalf(confirmation::timedOut));
+            // An ensemble that is slow all the time must not get a probe for each confirmation.
+            long intervalNanos = Lease.renewalNanos(grantedMillis);
+            confirmation.schedule(Math.max(intervalNanos / 2, Math.min(2 * previousWaitNanos, 2 * intervalNanos)));
         }
         return confirmation;
-    }
-
-    private long nextTimeoutNanos() {
-        long intervalNanos = Lease.renewalNanos(grantedMillis);
-        long leftNanos = leasesEndNanos - System.nanoTime();
-        long latestNanos = leftNanos > 0 ? leftNanos - intervalNanos / 2 : Long.MAX_VALUE;
-        return Math.max(intervalNanos, Math.min(2 * previousWaitNanos, latestNanos));
     }
 
     @Override
@@ -74,20 +70,23 @@ final class ConfirmationTimeout implements SessionListener {
         disconnected();
     }
 
+    private static String text(InetSocketAddress server) {
+        return (server.isUnresolved() ? server.getHostString() : server.getAddress().getHostAddress()) + ":" + server.getPort();
+    }
+
     /** One confirmation in flight. */
     final class Confirmation {
-        private final ZooKeeper client;
-        private final long timeoutNanos;
+        private final LeaseAwareClient client;
         private final long sentNanos = System.nanoTime();
+        private int probes;
         private @Nullable ScheduledFuture<?> timer;
 
-        private Confirmation(ZooKeeper client, long timeoutNanos) {
+        private Confirmation(LeaseAwareClient client) {
             this.client = client;
-            this.timeoutNanos = timeoutNanos;
         }
 
-        private void afterHalf(Runnable then) {
-            timer = session.after(timeoutNanos / 2, then);
+        private void schedule(long nanos) {
+            timer = session.after(nanos, this::overdue);
         }
 
         private void cancel() {
@@ -96,39 +95,57 @@ final class ConfirmationTimeout implements SessionListener {
             }
         }
 
+        private long waitedNanos() {
+            return System.nanoTime() - sentNanos;
+        }
+
         /** Call on the client's event thread. */
         void answered(Code code) {
             if (code == Code.OK) {
-                leasesEndNanos = Lease.endNanos(sentNanos, client.getSessionTimeout());
-                if (client instanceof LeaseAwareClient aware) {
-                    aware.leasesEndAt(leasesEndNanos);
-                }
+                client.leasesEndAt(Lease.endNanos(sentNanos, client.getSessionTimeout()));
             }
             session.execute(() -> {
                 cancel();
                 boolean isOnThisConnection = timed.remove(this);
                 if (isOnThisConnection && code == Code.SESSIONMOVED) {
                     // A server that was frozen has processed an abandoned attempt to connect.
-                    move("another server has claimed the session");
+                    client.server().ifPresent(same -> move(same, "another server has claimed the session"));
                 } else if (isOnThisConnection && !ResultCodes.isUnanswered(code)) {
-                    previousWaitNanos = System.nanoTime() - sentNanos;
+                    previousWaitNanos = waitedNanos();
                 }
             });
         }
 
-        private void timedOut() {
-            previousWaitNanos = timeoutNanos;
-            move("a lease was not confirmed within " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms");
+        /** Probes overlap, because the next server may be silent too. */
+        private void overdue() {
+            if (equals(timed.peek())) {
+                probes++;
+                session.userThreads().execute(() -> client.probe(server -> session.execute(() -> found(server))));
+            }
+            if (probes < MAX_PROBES) {
+                schedule(Lease.renewalNanos(grantedMillis) / 2);
+            }
         }
 
-        private void move(String why) {
+        /** A move fails all requests in flight, so the server has until the next confirmation is due. */
+        private void found(InetSocketAddress server) {
+            if (timed.contains(this)) {
+                cancel();
+                timer = session.after(Lease.renewalNanos(grantedMillis) - waitedNanos(), () -> {
+                    previousWaitNanos = waitedNanos();
+                    move(server, "it has not confirmed a lease in time");
+                });
+            }
+        }
+
+        private void move(InetSocketAddress server, String why) {
             disconnected();
+            String leaving = "leaving server " + client.server().map(ConfirmationTimeout::text).orElse("") + ": " + why;
             try {
-                String server = ClientInternals.server(client);
-                ClientInternals.timeOutConnection(client);
-                session.keeper().warn("leaving server " + server + ": " + why + "; reconnecting");
+                client.moveTo(server);
+                session.keeper().warn(leaving + "; connecting to " + text(server));
             } catch (ReflectiveOperationException e) {
-                session.keeper().warn(why + ", and ZooKeeper's client cannot be made to leave its server: " + e);
+                session.keeper().warn(leaving + ", but ZooKeeper's client cannot be made to reconnect: " + e);
             }
         }
     }

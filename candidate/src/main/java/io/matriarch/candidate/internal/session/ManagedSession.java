@@ -63,7 +63,7 @@ public final class ManagedSession implements DedicatedSession {
         services = new SessionServices(
                 keeper,
                 thread,
-                new ChildLists(client::newTemporaryClient, userThreads, System::nanoTime),
+                new ChildLists(client::newClient, userThreads, System::nanoTime),
                 dataLoss,
                 recheckInterval);
         keeper.prepareWith(dataLoss);
@@ -81,7 +81,7 @@ public final class ManagedSession implements DedicatedSession {
         follow(problems);
         follow(warnings);
         follow(services.dataLoss());
-        follow(new DataLossProbe(keeper, thread, userThreads, client::newTemporaryClient, services.dataLoss()));
+        follow(new DataLossProbe(keeper, thread, userThreads, client::newClient, services.dataLoss()));
         follow(first);
         execute(keeper::open);
     }
