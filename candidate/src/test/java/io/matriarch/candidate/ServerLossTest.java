@@ -19,15 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooDefs.OpCode;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.HostProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease survives any minority of silent servers. Each proxy stands for one server of an ensemble. */
 @Timeout(120)
@@ -123,13 +120,16 @@ class ServerLossTest {
     void slowElection_duringWhichNoServerCommits_isOutlasted() throws Exception {
         CompletableFuture<ClientProxy.Cut> healed = new CompletableFuture<>();
         try (ClientProxy proxy = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(proxy.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+                ElectionSession session = ElectionSession.builder(proxy.connectString())
+                        .sessionTimeout(SESSION_TIMEOUT)
+                        .start()) {
             Leadership leadership = lead(session);
             AtomicInteger writes = new AtomicInteger();
 
             // Holds the confirmation and two probes, each with the rest of its connection.
-            proxy.intercept(request ->
-                    request.operation() == OpCode.multi && writes.incrementAndGet() <= 3 ? healed.join() : ClientProxy.Cut.NONE);
+            proxy.intercept(request -> request.operation() == OpCode.multi && writes.incrementAndGet() <= 3
+                    ? healed.join()
+                    : ClientProxy.Cut.NONE);
 
             assertRenewed(leadership);
         } finally {
@@ -140,7 +140,9 @@ class ServerLossTest {
     @Test
     void ensembleThatIsSlowEverywhere_costsNeitherTheConnectionNorTheLease() throws Exception {
         try (ClientProxy slow = new ClientProxy(server.port());
-                ElectionSession session = ElectionSession.builder(slow.connectString()).sessionTimeout(SESSION_TIMEOUT).start()) {
+                ElectionSession session = ElectionSession.builder(slow.connectString())
+                        .sessionTimeout(SESSION_TIMEOUT)
+                        .start()) {
             Leadership leadership = lead(session);
             await().until(() -> server.watchedPaths("/race").contains("/race")); // the leader's record has been sent
 

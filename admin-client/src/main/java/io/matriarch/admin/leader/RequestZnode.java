@@ -3,6 +3,7 @@ package io.matriarch.admin.leader;
 import io.matriarch.admin.leader.ControlResult.Outcome;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.wire.ZnodePath;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,11 +60,14 @@ final class RequestZnode {
     /** Returns false if the reply was lost. */
     private boolean create(CandidateZnode leader)
             throws RequestRefusedException, KeeperException, InterruptedException {
+        List<Op> ops = new ArrayList<>(List.of(Op.check(leader.path(), -1), creation(path)));
+        if (!parent.equals(session.path())) {
+            // A job's election often has the open ACL. This step applies the ACL of the job's own path too.
+            String check = ZnodePath.childOf(session.path(), ZnodePath.nameOf(path));
+            ops.addAll(List.of(creation(check), Op.delete(check, -1)));
+        }
         try {
-            session.client()
-                    .multi(List.of(
-                            Op.check(leader.path(), -1),
-                            Op.create(path, new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL)));
+            session.client().multi(ops);
             return true;
         } catch (KeeperException.NoNodeException e) {
             throw RequestRefusedException.leaderChanged();
@@ -75,6 +79,10 @@ final class RequestZnode {
             }
             return false;
         }
+    }
+
+    private static Op creation(String path) {
+        return Op.create(path, new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 
     private Stage recover(Optional<Long> before) throws RequestRefusedException, KeeperException, InterruptedException {

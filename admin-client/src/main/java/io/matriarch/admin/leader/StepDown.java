@@ -63,7 +63,8 @@ final class StepDown {
         }
         if (matches.isEmpty()) {
             throw new RequestRefusedException(
-                    "No candidate matches '" + to + "'. Use one of: " + choices(queue.names()) + ". An instance that has stepped down is not a candidate until its pause has ended or it is restarted.");
+                    "No candidate matches '" + to + "'. Use one of: " + choices(queue.names())
+                            + ". An instance that has stepped down is not a candidate until its pause has ended or it is restarted.");
         } else if (matches.size() > 1) {
             throw new RequestRefusedException(
                     "'" + to + "' matches " + matches.size() + " candidates. Use one of: " + choices(matches) + ".");

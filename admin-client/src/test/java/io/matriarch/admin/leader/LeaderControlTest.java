@@ -235,6 +235,16 @@ class LeaderControlTest {
     }
 
     @Test
+    void stepDownOfAJob_needsThePermissionsOfTheJobsPath() throws Exception {
+        create("/since", "/instances");
+        bare("instances/_c_a-1@a-candidate-");
+        bare("instances/_c_b-2@b-candidate-");
+        client.setACL(path, Ids.READ_ACL_UNSAFE, -1);
+        assertThatThrownBy(() -> control(1).stepDown(null, REST, null))
+                .isInstanceOf(KeeperException.NoAuthException.class);
+    }
+
+    @Test
     void jobWithAnOlderLeader_canOnlyBeResumed() throws Exception {
         create("/since", "/instances", "/paused");
         bare("instances/_c_old-candidate-");

@@ -171,7 +171,11 @@ public final class ClientSettings {
     private ZooKeeper open(Watcher watcher, HostProvider provider, ZKClientConfig effective) throws IOException {
         String servers = ConnectString.forClient(connectString);
         return new LeaseAwareClient(
-                servers, timeoutMillis, watcher, new ConnectionAttempts(provider), effective,
+                servers,
+                timeoutMillis,
+                watcher,
+                new ConnectionAttempts(provider),
+                effective,
                 one -> authenticated(new ZooKeeper(servers, timeoutMillis, event -> {}, false, one, effective)));
     }
 
@@ -182,7 +186,9 @@ public final class ClientSettings {
                 client.getSessionId(),
                 client.getSessionPasswd(),
                 client.getSessionTimeout(),
-                hasProvider && client instanceof LeaseAwareClient own ? own.server().stream().toList() : named,
+                hasProvider && client instanceof LeaseAwareClient own
+                        ? own.server().stream().toList()
+                        : named,
                 client.getClientConfig().getBoolean(ZKClientConfig.SECURE_CLIENT));
     }
 }

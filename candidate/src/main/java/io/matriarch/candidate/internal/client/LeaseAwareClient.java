@@ -25,7 +25,12 @@ public final class LeaseAwareClient extends ZooKeeper {
     }
 
     LeaseAwareClient(
-            String servers, int timeoutMillis, Watcher watcher, ConnectionAttempts attempts, ZKClientConfig settings, ProbeFactory probes)
+            String servers,
+            int timeoutMillis,
+            Watcher watcher,
+            ConnectionAttempts attempts,
+            ZKClientConfig settings,
+            ProbeFactory probes)
             throws IOException {
         super(servers, timeoutMillis, watcher, false, attempts, settings);
         this.attempts = attempts;
@@ -48,8 +53,8 @@ public final class LeaseAwareClient extends ZooKeeper {
         if (server.isUnresolved()) {
             return;
         }
-        try (ZooKeeper temporary =
-                probes.newClient(new ServerRotation(List.of(server), host -> new InetAddress[] {server.getAddress()}))) {
+        try (ZooKeeper temporary = probes.newClient(
+                new ServerRotation(List.of(server), host -> new InetAddress[] {server.getAddress()}))) {
             try {
                 temporary.multi(List.of(Op.check("/", -1)));
             } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {

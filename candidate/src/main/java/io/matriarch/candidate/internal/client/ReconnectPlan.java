@@ -19,7 +19,8 @@ record ReconnectPlan(int sessionTimeoutMillis, long leftMillis, int servers) {
      * @param isProbed whether the address has just committed a write, which settles the matter unless it is a load balancer
      */
     int attemptMillis(boolean isProbed) {
-        return (int) Math.max(sessionTimeoutMillis / 16, isProbed && servers >= 3 ? leftMillis : leftMillis / neededAttempts());
+        return (int) Math.max(
+                sessionTimeoutMillis / 16, isProbed && servers >= 3 ? leftMillis : leftMillis / neededAttempts());
     }
 
     /** The minimum pause after this many failed attempts. It grows once a minority no longer explains the failures. */

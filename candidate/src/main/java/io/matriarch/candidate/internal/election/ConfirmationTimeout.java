@@ -71,7 +71,9 @@ final class ConfirmationTimeout implements SessionListener {
     }
 
     private static String text(InetSocketAddress server) {
-        return (server.isUnresolved() ? server.getHostString() : server.getAddress().getHostAddress()) + ":" + server.getPort();
+        return (server.isUnresolved()
+                        ? server.getHostString()
+                        : server.getAddress().getHostAddress()) + ":" + server.getPort();
     }
 
     /** One confirmation in flight. */
@@ -140,7 +142,8 @@ final class ConfirmationTimeout implements SessionListener {
 
         private void move(InetSocketAddress server, String why) {
             disconnected();
-            String leaving = "leaving server " + client.server().map(ConfirmationTimeout::text).orElse("") + ": " + why;
+            String leaving = "leaving server "
+                    + client.server().map(ConfirmationTimeout::text).orElse("") + ": " + why;
             try {
                 client.moveTo(server);
                 session.keeper().warn(leaving + "; connecting to " + text(server));

@@ -73,7 +73,9 @@ final class LeaseRenewals {
                 checks,
                 (code, path, context, results) -> {
                     // First, because the reply can cause the next confirmation, whose timeout depends on this one.
-                    if (timed != null) { timed.answered(ResultCodes.codeOf(code)); }
+                    if (timed != null) {
+                        timed.answered(ResultCodes.codeOf(code));
+                    }
                     answered(batch, ResultCodes.codeOf(code));
                 },
                 null);
