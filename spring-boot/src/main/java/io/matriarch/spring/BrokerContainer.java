@@ -14,6 +14,11 @@ interface BrokerContainer {
     @Nullable
     Object listener();
 
+    /** Whether each message is known to reach only one instance. A Kafka group or a RabbitMQ queue often exists per instance. */
+    default boolean competesForMessages() {
+        return false;
+    }
+
     /**
      * Disables the automatic start, and changes the settings under which a refused message would be lost.
      *

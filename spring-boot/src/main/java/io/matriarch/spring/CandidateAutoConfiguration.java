@@ -75,6 +75,11 @@ public class CandidateAutoConfiguration {
     }
 
     @Bean
+    ProblemLog candidateProblemLog() {
+        return new ProblemLog();
+    }
+
+    @Bean
     Availability candidateAvailability(ConfigurableApplicationContext context) {
         return new Availability(context, StarterProperties.of(context.getEnvironment()));
     }
@@ -116,11 +121,13 @@ public class CandidateAutoConfiguration {
     ElectionSession electionSession(
             CandidateProperties properties,
             RunningCalls running,
+            ProblemLog problems,
             Environment environment,
             ObjectProvider<LoggingSystem> logging) {
         logging.ifUnique(ClientLogging::applyDefault);
         ElectionSession.Builder builder = ElectionSession.builder(properties.servers())
                 .sessionTimeout(properties.sessionTimeout())
+                .onWarning(problems::warn)
                 .rejoinAfterDataLoss(StarterProperties.of(environment).rejoinAfterDataLoss());
         SecurityProperties.of(environment).applyTo(builder);
         return running.closeAtShutdown((properties.ownWitness() ? builder.ownWitness() : builder).start());
@@ -133,11 +140,12 @@ public class CandidateAutoConfiguration {
             ElectionSession session,
             RunningCalls running,
             Availability availability,
+            ProblemLog problems,
             EventForwarder events,
             ConfigurableApplicationContext context) {
         ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
         int priority = StarterProperties.of(context.getEnvironment()).priority();
-        return new Elections(session, paths, properties.content(), priority, running, availability, events);
+        return new Elections(session, paths, properties.content(), priority, running, availability, problems, events);
     }
 
     /** A fallback, so that injection by type prefers a candidacy that the application defines. */

@@ -361,7 +361,6 @@ final class Election {
     private synchronized void track(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
-            problems.reset();
         } else if (event instanceof CandidacyEvent.Disconnected || event instanceof CandidacyEvent.Closed) {
             isConnected = false;
         } else if (event instanceof CandidacyEvent.Waiting) {

@@ -34,7 +34,7 @@ final class Elections {
     private final String content;
     private final int priority;
     private final Availability availability;
-    private final ProblemLog problemLog = new ProblemLog();
+    private final ProblemLog problemLog;
     private final RunningCalls running;
     private final EventForwarder events;
     private final Map<String, Election> byName = new ConcurrentHashMap<>();
@@ -53,12 +53,14 @@ final class Elections {
             int priority,
             RunningCalls running,
             Availability availability,
+            ProblemLog problemLog,
             EventForwarder events) {
         this.session = session;
         this.paths = paths;
         this.content = content;
         this.priority = priority;
         this.availability = availability;
+        this.problemLog = problemLog;
         this.running = running;
         this.events = events;
     }

@@ -44,8 +44,10 @@ final class GuardedMethod {
 
     private final Set<Object> startupSteps = ConcurrentHashMap.newKeySet();
 
-    /** Whether the log says that calls are lost, which it does once. */
-    private volatile boolean hasWarned;
+    private final LostCalls lostCalls = new LostCalls();
+
+    /** Whether the log already says that calls are lost. */
+    private final boolean hasStartupWarning;
 
     GuardedMethod(Method method, String electionName, Triggers triggers, Guard guard) {
         this.method = method;
@@ -55,7 +57,7 @@ final class GuardedMethod {
         this.missedTick = triggers.timer()
                 .map(timer -> new MissedTick(method, electionName, guard.resolve(timer.scheduler()), guard))
                 .orElse(null);
-        this.hasWarned = !triggers.warnings(electionName).isEmpty();
+        this.hasStartupWarning = !triggers.warnings(electionName).isEmpty();
         this.isHandler = Dispatcher.isHandler(method);
     }
 
@@ -174,12 +176,19 @@ final class GuardedMethod {
         Object result = guard.invoke(electionName, body);
         if (result == Election.Skipped.CALL && origin == Origin.TIMER && missedTick != null) {
             missedTick.keep(invocation.getProxy());
-        } else if (result == Election.Skipped.CALL && origin == Origin.OTHER && !hasWarned) {
-            guard.whyWorkIsLost(invocation.getArguments()).ifPresent(reason -> {
-                hasWarned = true;
-                LOG.warn("Skipped a call of @LeaderOnly method " + AnnotatedMethods.describe(method) + " " + reason);
-            });
+        } else if (result == Election.Skipped.CALL && origin == Origin.OTHER) {
+            guard.whyWorkIsLost(invocation.getArguments()).ifPresent(this::reportLostCall);
         }
         return result;
+    }
+
+    private void reportLostCall(String reason) {
+        if (Call.current() == null && guard.containers().isInsideQueueListener()) {
+            throw NotLeaderException.inQueueListener(method);
+        }
+        if (!hasStartupWarning) {
+            String warning = "Skipped a call of @LeaderOnly method " + AnnotatedMethods.describe(method) + " " + reason;
+            lostCalls.count(System.nanoTime()).ifPresent(total -> LOG.warn(warning + " Such calls so far: " + total));
+        }
     }
 }

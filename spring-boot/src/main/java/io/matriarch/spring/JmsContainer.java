@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,10 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 
 /** A container of Spring JMS. An exception from its listener rolls back or recovers the session. */
 record JmsContainer(AbstractMessageListenerContainer lifecycle) implements BrokerContainer {
+    /** The defaults of Spring 6 and Spring 7. */
+    private static final List<String> DEFAULT_RESOLVERS =
+            List.of("DynamicDestinationResolver", "SimpleDestinationResolver");
+
     static List<BrokerContainer> findAll(ListableBeanFactory beans) {
         List<Object> all = new ArrayList<>(beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
                 .values());
@@ -35,6 +40,17 @@ record JmsContainer(AbstractMessageListenerContainer lifecycle) implements Broke
     @Override
     public @Nullable Object listener() {
         return lifecycle.getMessageListener();
+    }
+
+    /** Another resolver, or a provider's prefix, can turn a name into a topic whatever the container's domain is. */
+    @Override
+    public boolean competesForMessages() {
+        if (lifecycle.isPubSubDomain() || lifecycle.getDestination() instanceof TemporaryQueue) {
+            return false;
+        }
+        String name = lifecycle.getDestinationName();
+        String resolver = lifecycle.getDestinationResolver().getClass().getSimpleName();
+        return name == null || (DEFAULT_RESOLVERS.contains(resolver) && !name.contains("topic://"));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.lang.annotation.Target;
  * leads. The last skipped call of a {@code fixedDelay} or {@code fixedRate} timer is made when this instance becomes the leader.
  *
  * <p>The container of a JMS, Kafka or RabbitMQ listener runs only on the leader. A web handler responds with 503 on other instances.
+ * There, a call from an unannotated listener of a JMS queue throws an {@link IllegalStateException}.
  *
  * <p>On a class, the annotation applies to every instance method that is not private, except those of {@link Object} and lifecycle
  * callbacks. Listeners in such a class also receive the events that never reach a leader, such as {@code ContextClosedEvent}. The guard

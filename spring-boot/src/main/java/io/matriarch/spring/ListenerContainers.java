@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
@@ -30,6 +32,20 @@ final class ListenerContainers implements SmartLifecycle {
 
     boolean manages(GuardedMethod method) {
         return byMethod.containsKey(method);
+    }
+
+    /** Whether the current thread runs a listener whose messages the leader does not receive too. */
+    boolean isInsideQueueListener() {
+        if (!Dispatcher.current().equals(Optional.of(Dispatcher.JMS))) {
+            return false;
+        }
+        List<StackWalker.StackFrame> stack = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(Stream::toList);
+        // One method can listen to both a queue and a topic.
+        List<BrokerContainer> callers = findAll().stream()
+                .filter(container -> ListenerMethods.isOnStack(container.listener(), stack))
+                .toList();
+        return !callers.isEmpty() && callers.stream().allMatch(BrokerContainer::competesForMessages);
     }
 
     /** Takes over the containers that are new. */

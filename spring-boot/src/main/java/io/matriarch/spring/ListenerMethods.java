@@ -13,21 +13,39 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.messaging.handler.HandlerMethod;
 import org.springframework.util.ClassUtils;
 
-/** Finds the {@link LeaderOnly} methods behind a container's listener. Spring's adapters have no getters, so this reads fields. */
+/** Finds the methods behind a container's listener. Spring's adapters have no getters, so this reads fields. */
 final class ListenerMethods {
     private static final List<String> LINKS = List.of(
             "delegate", "handlerMethod", "handlerAdapter", "invokerHandlerMethod", "delegatingHandler", "handlers");
+    private static final Set<String> INTERFACE_METHODS = Set.of("onMessage", "onMessageBatch");
 
     private ListenerMethods() {}
 
     static List<GuardedMethod> of(@Nullable Object listener) {
-        return find(listener, Set.of("onMessage", "onMessageBatch")).distinct().toList();
+        return find(listener, INTERFACE_METHODS)
+                .flatMap(link -> guardsOf(link.listener(), link.methodNames()))
+                .distinct()
+                .toList();
     }
 
-    private static Stream<GuardedMethod> find(@Nullable Object listener, Set<String> methodNames) {
-        if (listener instanceof Collection<?> several) {
-            return several.stream().flatMap(one -> find(one, methodNames));
+    static boolean isOnStack(@Nullable Object listener, List<StackWalker.StackFrame> stack) {
+        return find(listener, INTERFACE_METHODS).anyMatch(link -> stack.stream().anyMatch(link::runsIn));
+    }
+
+    /** An adapter or the application's listener, with the names of the methods that may receive a message. */
+    private record Link(Object listener, Set<String> methodNames) {
+        boolean runsIn(StackWalker.StackFrame frame) {
+            if (listener instanceof HandlerMethod handler) {
+                return frame.getMethodName().equals(handler.getMethod().getName())
+                        && frame.getDeclaringClass().isInstance(handler.getBean());
+            }
+            return methodNames.contains(frame.getMethodName())
+                    && frame.getDeclaringClass().isInstance(listener)
+                    && !frame.getClassName().startsWith("org.springframework.");
         }
+    }
+
+    private static Stream<GuardedMethod> guardsOf(Object listener, Set<String> methodNames) {
         if (listener instanceof HandlerMethod handler) {
             Object bean = handler.getBean();
             Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
@@ -38,18 +56,30 @@ final class ListenerMethods {
             return EntryAdvisor.guardsOf(listener).values().stream()
                     .filter(guarded -> methodNames.contains(guarded.method().getName()));
         }
+        return Stream.empty();
+    }
+
+    private static Stream<Link> find(@Nullable Object listener, Set<String> methodNames) {
+        if (listener instanceof Collection<?> several) {
+            return several.stream().flatMap(one -> find(one, methodNames));
+        }
         if (listener == null || listener.getClass().getName().startsWith("java.")) {
             return Stream.empty();
+        }
+        Stream<Link> self = Stream.of(new Link(listener, methodNames));
+        if (listener instanceof HandlerMethod || listener instanceof Advised) {
+            return self;
         }
         DirectFieldAccessor fields = new DirectFieldAccessor(listener);
         Set<String> names = new HashSet<>(methodNames);
         if (fields.isReadableProperty("defaultListenerMethod")) {
             names.add(String.valueOf(fields.getPropertyValue("defaultListenerMethod")));
         }
-        return LINKS.stream()
+        Stream<Link> delegates = LINKS.stream()
                 .filter(fields::isReadableProperty)
                 .map(fields::getPropertyValue)
                 .filter(next -> !listener.equals(next)) // an adapter is its own delegate by default
                 .flatMap(next -> find(next, names));
+        return Stream.concat(self, delegates);
     }
 }

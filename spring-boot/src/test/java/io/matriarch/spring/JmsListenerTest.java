@@ -94,6 +94,63 @@ class JmsListenerTest extends BrokerFixture {
         journal.await("first 2");
     }
 
+    @EnableJms
+    static class UnannotatedListeners {
+        @Autowired
+        Journal journal;
+
+        @Autowired
+        Guarded guarded;
+
+        @Bean
+        static DefaultJmsListenerContainerFactory queues(Journal journal) {
+            DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+            factory.setConnectionFactory(new ActiveMQConnectionFactory(URL));
+            factory.setReceiveTimeout(100L);
+            factory.setSessionTransacted(true);
+            factory.setErrorHandler(error -> journal.add("failed: " + error.getCause()));
+            return factory;
+        }
+
+        @Bean
+        static DefaultJmsListenerContainerFactory topics(Journal journal) {
+            DefaultJmsListenerContainerFactory factory = queues(journal);
+            factory.setPubSubDomain(true);
+            return factory;
+        }
+
+        @JmsListener(destination = "${queue}", containerFactory = "queues")
+        public void onQueue(String order) {
+            guarded.run(() -> journal.add(order));
+            journal.add("queue returned");
+        }
+
+        @JmsListener(destination = "${queue}", containerFactory = "topics")
+        public void onTopic(String order) {
+            guarded.run(() -> journal.add(order));
+            journal.add("topic returned");
+        }
+    }
+
+    @Test
+    void skippedCall_failsAQueueListener_butNotATopicListener() {
+        rival(path);
+        run(application(UnannotatedListeners.class, Guarded.class).properties("queue=" + queue));
+        send("1");
+        eventually(() -> assertThat(journal.entries().toString()).containsAnyOf("failed", "queue returned"));
+        assertThat(journal.entries().toString()).contains("Annotate the listener");
+        JmsTemplate template = new JmsTemplate(new ActiveMQConnectionFactory(URL));
+        template.setPubSubDomain(true);
+        eventually(() -> {
+            template.convertAndSend(queue, "2"); // lost until the listener has subscribed
+            assertThat(journal.entries()).contains("topic returned").doesNotContain("1", "2", "queue returned");
+            assertThat(journal.entries())
+                    .filteredOn(entry -> entry.startsWith("failed"))
+                    .as("one delivery and two redeliveries")
+                    .hasSize(3);
+        });
+    }
+
     static class PlainListener implements MessageListener {
         @Autowired
         Journal journal;

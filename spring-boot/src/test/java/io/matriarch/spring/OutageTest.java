@@ -2,6 +2,10 @@ package io.matriarch.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.junit.VerifyTier;
@@ -9,8 +13,11 @@ import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
@@ -103,6 +110,28 @@ class OutageTest extends ApplicationFixture {
         servers.servers().forEach(TestServer::start);
         awaitWork(context);
         assertThat(problems(context, "unreachable")).isZero();
+    }
+
+    @Test
+    void connectionWarning_isLoggedOnce() {
+        ConfigurableApplicationContext context = start();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        for (String name : List.of("io.matriarch.candidate", Election.class.getName())) {
+            Logger logger = (Logger) LoggerFactory.getLogger(name);
+            logger.setLevel(Level.WARN);
+            logger.addAppender(log);
+            closeLater(() -> {
+                logger.detachAppender(log);
+                logger.setLevel(null);
+            });
+        }
+        servers.servers().forEach(TestServer::kill);
+        awaitProblem(context, "unreachable");
+        servers.servers().forEach(TestServer::start);
+        awaitWork(context);
+        assertThat(log.list).map(ILoggingEvent::getMessage).isNotEmpty().doesNotHaveDuplicates();
     }
 
     @Test
