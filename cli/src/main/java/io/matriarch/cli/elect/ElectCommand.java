@@ -14,6 +14,7 @@ import io.matriarch.cli.metrics.MetricsOption;
 import io.matriarch.cli.option.ListenAddress;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.sidecar.LeasePromise;
+import io.matriarch.cli.terminal.MessageOutput;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.time.Duration;

@@ -81,6 +81,9 @@ record ElectionListing(List<Row> rows, List<String> unreadable, boolean isComple
         if (unreadable.size() > MAX_UNREADABLE_SHOWN) {
             out.println("  cannot read " + unreadable.size() + " paths in total; --json lists them");
         }
+        if (!unreadable.isEmpty()) {
+            out.println("  Pass --auth with credentials that may read these paths.");
+        }
         if (!isComplete) {
             out.println("  The tree is large, so only a part was searched. Use a longer --path.");
         }

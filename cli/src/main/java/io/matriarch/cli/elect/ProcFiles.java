@@ -1,6 +1,7 @@
 package io.matriarch.cli.elect;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,10 @@ final class ProcFiles {
                 .map(line -> line.substring(name.length() + 1).strip())
                 .findFirst()
                 .orElse("");
+    }
+
+    static boolean ignores(ProcessHandle process, int signalNumber) {
+        return new BigInteger("0" + field(process, "status", "SigIgn"), 16).testBit(signalNumber - 1);
     }
 
     /** Returns the target of a file descriptor: a path, or a name such as {@code pipe:[42]}. */

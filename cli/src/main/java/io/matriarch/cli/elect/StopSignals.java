@@ -2,13 +2,17 @@ package io.matriarch.cli.elect;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
  * Decides which processes of a command are signaled during one stop. A process is left to its parent, unless the parent cannot stop it:
  * the parent has exited, or is a blocked {@link WrapperShell}. No process is signaled twice.
+ *
+ * <p>The reader of a pipe, such as tee, outlives its writers. Otherwise a service would get SIGPIPE while it drains.
  */
 final class StopSignals {
     /** The values of {@code --kill-mode}. */
@@ -31,6 +35,9 @@ final class StopSignals {
     private final Set<ProcessHandle> signaled = new HashSet<>();
     private final List<Wrapper> wrappers = new ArrayList<>();
 
+    /** The readers that had a writer in the last step. Each gets one more step to read the rest of its input. */
+    private final Set<ProcessHandle> spared = new HashSet<>();
+
     private boolean areAllSignaled;
 
     private record Wrapper(WrapperShell shell, String signal) {}
@@ -50,16 +57,31 @@ final class StopSignals {
 
     /** Signals the processes that their parents cannot stop. Call it repeatedly. */
     void advance() {
-        for (Wrapper wrapper : List.copyOf(wrappers)) {
-            wrapper.shell().blockingCommands().forEach(process -> send(wrapper.signal(), process));
+        Map<ProcessHandle, String> due = new LinkedHashMap<>();
+        for (Wrapper wrapper : wrappers) {
+            wrapper.shell().blockingCommands().forEach(process -> due.put(process, wrapper.signal()));
         }
-        if (!main.isAlive()) {
-            List<ProcessHandle> living = family.living();
-            living.stream()
-                    .filter(process -> process.parent().filter(living::contains).isEmpty())
-                    .toList()
-                    .forEach(orphan -> send("TERM", orphan));
+        if (main.isAlive() && signaled.containsAll(due.keySet())) {
+            return;
         }
+        List<ProcessHandle> living = family.living();
+        Pipelines pipelines = new Pipelines(living);
+        // While the main process runs, an orphan is stopped only if a reader waits for it.
+        List<ProcessHandle> unwanted = main.isAlive()
+                ? due.keySet().stream()
+                        .flatMap(reader -> pipelines.writersToOutlive(reader).stream())
+                        .toList()
+                : living;
+        unwanted.stream()
+                .filter(process -> process.parent().filter(living::contains).isEmpty())
+                .forEach(orphan -> due.putIfAbsent(orphan, "TERM"));
+        due.forEach((process, signal) -> {
+            if (!pipelines.writersToOutlive(process).isEmpty()) {
+                spared.add(process);
+            } else if (!spared.remove(process)) {
+                send(signal, process);
+            }
+        });
     }
 
     /** Sends SIGTERM to all other processes, because SIGKILL is near. Acts only once, to spare the commands that they run to clean up. */

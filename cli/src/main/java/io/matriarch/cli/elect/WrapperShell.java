@@ -1,6 +1,5 @@
 package io.matriarch.cli.elect;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +22,8 @@ final class WrapperShell {
     private static final long REACTION_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
     private static final String RUNNING = "running";
-    private static final int INT_AND_QUIT = 0b110;
+    private static final int SIGINT = 2;
+    private static final int SIGQUIT = 3;
 
     private final ProcessHandle shell;
     private final List<ProcessHandle> children;
@@ -57,9 +57,7 @@ final class WrapperShell {
         if (!children.containsAll(current)) {
             return List.of();
         }
-        return current.stream()
-                .filter(child -> !isInBackground(child) && !readsFromAny(child, current))
-                .toList();
+        return current.stream().filter(child -> !isInBackground(child)).toList();
     }
 
     /** Returns the system call in which a process waits and its stack pointer, or {@link #RUNNING}. Empty if that is unknown. */
@@ -74,16 +72,6 @@ final class WrapperShell {
     }
 
     private static boolean ignoresInterrupts(ProcessHandle process) {
-        int ignored = new BigInteger("0" + ProcFiles.field(process, "status", "SigIgn"), 16).intValue();
-        return (ignored & INT_AND_QUIT) == INT_AND_QUIT;
-    }
-
-    /** A later stage of a pipeline, such as tee, must outlive the service. Otherwise the service would get SIGPIPE while it drains. */
-    private static boolean readsFromAny(ProcessHandle child, List<ProcessHandle> siblings) {
-        String input = ProcFiles.target(child, 0);
-        return input.startsWith("pipe:")
-                && siblings.stream()
-                        .anyMatch(one ->
-                                input.equals(ProcFiles.target(one, 1)) || input.equals(ProcFiles.target(one, 2)));
+        return ProcFiles.ignores(process, SIGINT) && ProcFiles.ignores(process, SIGQUIT);
     }
 }

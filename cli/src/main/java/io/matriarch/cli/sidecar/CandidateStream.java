@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +48,11 @@ final class CandidateStream {
     private long heardNanos;
 
     private boolean isWaiting;
-    private boolean isSuspended;
-    private boolean hasEnded;
+    private volatile boolean isSuspended;
+
+    /** Null until the stream has ended. */
+    private volatile @Nullable String endReason;
+
     private @Nullable Member leader;
     private @Nullable Future<?> timer;
 
@@ -127,14 +131,23 @@ final class CandidateStream {
         if (channel.isOpen()) {
             channel.eventLoop().execute(() -> handle(event));
         }
-        if (event instanceof CandidacyEvent.SteppedDown) {
+        if (event instanceof CandidacyEvent.SteppedDown down) {
+            // The release of a lock is routine, and can be frequent.
+            if (!request.isLock() || channel.isOpen()) {
+                monitor.steppedDown(request.path(), down.leadership().term(), reasonOf(down));
+            }
             promise.awaitEnd();
         }
     }
 
+    /** The library does not know why this stream has resigned or left. */
+    private String reasonOf(CandidacyEvent.SteppedDown down) {
+        return Objects.requireNonNullElse(endReason, isSuspended ? "no heartbeat arrived in time" : down.reason());
+    }
+
     private void handle(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.SteppedDown down && request.isLock()) {
-            end("lost", isSuspended ? "no heartbeat arrived in time" : down.reason());
+            end("lost", reasonOf(down));
         } else if (event instanceof CandidacyEvent.Waiting && !request.waits()) {
             end("busy", "another candidate is ahead");
         } else if (event instanceof CandidacyEvent.Waiting) {
@@ -156,7 +169,7 @@ final class CandidateStream {
 
     private void heard() {
         heardNanos = System.nanoTime();
-        if (isSuspended && !hasEnded) {
+        if (isSuspended && endReason == null) {
             isSuspended = false;
             candidacy.resign(); // ends the pause
         }
@@ -164,7 +177,7 @@ final class CandidateStream {
 
     /** Sends the current state, and schedules the next line. */
     void report() {
-        if (hasEnded) {
+        if (endReason != null) {
             return;
         }
         if (!hasHeartbeats && channel.isWritable()) {
@@ -221,9 +234,9 @@ final class CandidateStream {
 
     /** Sends the last line and leaves the election. The connection is closed when the last reported lease has expired. */
     void end(String state, String reason) {
-        if (!hasEnded) {
+        if (endReason == null) {
             send(line(state).put("reason", reason));
-            leave();
+            leave(reason);
             schedule(this::disconnect, promise.remainingNanos());
         }
     }
@@ -236,13 +249,13 @@ final class CandidateStream {
     void closed() {
         promise.waive();
         cancelTimer();
-        if (!hasEnded) {
-            leave();
+        if (endReason == null) {
+            leave("the service closed its connection");
         }
     }
 
-    private void leave() {
-        hasEnded = true;
+    private void leave(String reason) {
+        endReason = reason;
         var unused = candidacy.closeAsync();
         if (follower != null) {
             follower.close();

@@ -7,6 +7,7 @@ import io.matriarch.candidate.Member;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ZnodePaths;
 import io.matriarch.cli.metrics.MetricsEndpoint;
+import io.matriarch.cli.terminal.MessageOutput;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionMonitor {
     private final ElectionSession session;
     private final @Nullable MetricsEndpoint metrics;
-    private final Consumer<String> log;
+    private final MessageOutput log;
     private final Map<String, Followed> elections = new HashMap<>();
 
     private static final class Followed {
@@ -30,11 +31,11 @@ final class ElectionMonitor {
         }
     }
 
-    /** {@code log} is called on threads of the library, so it may block. */
+    /** {@code log} is called on its own thread, so it may block. */
     ElectionMonitor(ElectionSession session, @Nullable MetricsEndpoint metrics, Consumer<String> log) {
         this.session = session;
         this.metrics = metrics;
-        this.log = log;
+        this.log = new MessageOutput(log);
     }
 
     void joined(Candidacy candidacy) {
@@ -54,6 +55,11 @@ final class ElectionMonitor {
                 metrics.removeElection(candidacy.path());
             }
         }
+    }
+
+    /** Logs the end of a service's leadership. May be called on any thread, and never blocks. */
+    void steppedDown(String path, long term, String reason) {
+        log.post(path + ": the local service stepped down in term " + term + ": " + reason);
     }
 
     private Followed follow(String path) {
@@ -82,7 +88,7 @@ final class ElectionMonitor {
             String line = leader.map(ElectionMonitor::describe).orElse(NONE);
             if (!line.equals(last)) {
                 last = line;
-                log.accept(path + ": " + line);
+                log.post(path + ": " + line);
             }
         }
     }

@@ -38,6 +38,7 @@ class SidecarServerTest {
 
     private final List<StreamClient> clients = new ArrayList<>();
     private final List<String> log = new CopyOnWriteArrayList<>();
+    private volatile CompletableFuture<Boolean> logWritable = CompletableFuture.completedFuture(true);
     private MetricsEndpoint metrics;
     private TestEnsemble ensemble;
     private ElectionSession session;
@@ -55,13 +56,17 @@ class SidecarServerTest {
         metrics = CommandLine.populateCommand(new MetricsOption(), "--metrics=127.0.0.1:0")
                 .serve(session, log::add)
                 .orElseThrow();
-        ElectionMonitor monitor = new ElectionMonitor(session, metrics, log::add);
+        ElectionMonitor monitor = new ElectionMonitor(session, metrics, line -> {
+            log.add(line);
+            logWritable.join();
+        });
         server = new SidecarServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), session, monitor, TIMEOUT.dividedBy(2), 3);
     }
 
     @AfterEach
     void stop() throws Exception {
+        logWritable.complete(true);
         for (StreamClient client : clients) {
             client.close();
         }
@@ -187,7 +192,8 @@ class SidecarServerTest {
         await().until(() -> !log.isEmpty());
         first.close();
         String secondToken = second.await("leading").get("fencingToken").asText();
-        await().until(() -> log.size() > 1);
+        await().until(() -> log.size() > 2);
+        log.removeIf(line -> line.contains("stepped down"));
         assertThat(log)
                 .hasSize(2)
                 .allMatch(line ->
@@ -199,6 +205,26 @@ class SidecarServerTest {
                 .doesNotContain("/lock");
         second.close();
         await().until(() -> !HttpGet.get(port, "/metrics").body().contains("matriarch_candidacy"));
+    }
+
+    @Test
+    void theEndOfALeadershipIsLoggedInAnOutage() throws Exception {
+        get("/election?path=/e").await("leading");
+        ensemble.kill(1);
+        await().until(() -> log.stream().anyMatch(line -> line.matches("/e: .*stepped down.*not renewed.*")));
+        ensemble.restart(1);
+    }
+
+    @Test
+    void aBlockedLogDoesNotDelayAHandover() throws Exception {
+        logWritable = new CompletableFuture<>();
+        StreamClient first = get("/election?path=/e");
+        first.await("leading");
+        StreamClient second = get("/election?path=/e");
+        first.close();
+        second.await("leading");
+        logWritable.complete(true);
+        await().until(() -> log.stream().anyMatch(line -> line.matches("/e: .*stepped down.*connection.*")));
     }
 
     @Test

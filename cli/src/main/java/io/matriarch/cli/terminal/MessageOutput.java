@@ -1,4 +1,4 @@
-package io.matriarch.cli.elect;
+package io.matriarch.cli.terminal;
 
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Prints messages on its own thread, so that a blocked standard error cannot keep {@code elect} from stopping its command. Thread-safe. */
-final class MessageOutput implements Consumer<String> {
+/** Prints messages on its own thread, so that a blocked standard error cannot prevent a stop or a handover. Thread-safe. */
+public final class MessageOutput implements Consumer<String> {
     private static final int MAX_QUEUED = 1000;
 
     /** The wait for a message, which keeps it in order with the command's output and ahead of an exit. */
@@ -33,8 +33,13 @@ final class MessageOutput implements Consumer<String> {
     /** The last message that was not printed in time. Nobody waits while it is blocked. */
     private volatile @Nullable Future<?> late;
 
-    MessageOutput(Consumer<String> target) {
+    public MessageOutput(Consumer<String> target) {
         this.target = target;
+    }
+
+    /** Queues a message without waiting for it. */
+    public void post(String message) {
+        printer.execute(() -> target.accept(message));
     }
 
     @Override
