@@ -54,7 +54,8 @@ class StepDownTest extends ApplicationFixture {
 
     @Test
     void drain_letsRunningCallsAndTheirNestedCallsFinish() throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(Guarded.class).properties(BOTH));
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class).properties(BOTH));
         Guarded guarded = context.getBean(Guarded.class);
         guarded.run(() -> {
             AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);

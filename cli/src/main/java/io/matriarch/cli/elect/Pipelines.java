@@ -15,7 +15,9 @@ final class Pipelines {
         for (ProcessHandle process : processes) {
             for (String output : List.of(ProcFiles.target(process, 1), ProcFiles.target(process, 2))) {
                 if (output.startsWith("pipe:")) {
-                    writersByPipe.computeIfAbsent(output, pipe -> new ArrayList<>()).add(process);
+                    writersByPipe
+                            .computeIfAbsent(output, pipe -> new ArrayList<>())
+                            .add(process);
                 }
             }
         }
@@ -27,7 +29,8 @@ final class Pipelines {
      */
     List<ProcessHandle> writersToOutlive(ProcessHandle reader) {
         return stagesUpTo(reader).stream()
-                .filter(stage -> !ProcFiles.ignores(stage, SIGTERM) && !stagesUpTo(stage).contains(reader))
+                .filter(stage ->
+                        !ProcFiles.ignores(stage, SIGTERM) && !stagesUpTo(stage).contains(reader))
                 .toList();
     }
 
