@@ -4,13 +4,10 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.text.Sizes;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,19 +23,11 @@ public final class MemoryLimits {
 
     private static final long MIN_RESERVE_BYTES = 512 << 10;
 
-    /** Why a leader rejects a request. */
-    public enum Shortage {
-        TREE,
-        PROPOSALS,
-        MULTI,
-        SESSIONS
-    }
 
     private final MemoryBudget budget;
     private final HeapLedger ledger;
     private final Map<Long, Long> reported = new TreeMap<>();
-    private final List<RejectionLog> rejections =
-            Stream.generate(RejectionLog::new).limit(Shortage.values().length).toList();
+    private final OverloadLog overload = new OverloadLog();
 
     /** The smallest limit of the other members. */
     private long memberLimitBytes = MemoryBudget.NO_LIMIT;
@@ -81,9 +70,8 @@ public final class MemoryLimits {
         return memberLimitBytes >= ownBytes ? bytes : (long) ((double) bytes * memberLimitBytes / ownBytes);
     }
 
-    /** The number of requests that this server has rejected as a leader since it started. */
-    public long rejected(Shortage shortage) {
-        return rejections.get(shortage.ordinal()).count();
+    public OverloadLog overload() {
+        return overload;
     }
 
     /** Records the limit of a member. It takes effect with {@link #applyMembers}. */
@@ -130,37 +118,10 @@ public final class MemoryLimits {
         return usage(treeBytes) + ". At the limit, the leader rejects writes that grow the tree. " + remedy();
     }
 
-    /**
-     * Counts a rejected request, and logs it unless the rate limit of {@link RejectionLog} applies.
-     *
-     * @param details names the client, the request and the limit
-     */
-    public void reject(
-            Shortage shortage,
-            long sessionId,
-            Supplier<String> details,
-            long treeBytes,
-            long wallMillis,
-            EffectSink out) {
-        RejectionLog log = rejections.get(shortage.ordinal());
-        // Every attempt to open a session has a new id.
-        if (!log.add(shortage == Shortage.SESSIONS ? 0 : sessionId, wallMillis)) {
-            return;
-        }
-        String text =
-                switch (shortage) {
-                    case TREE ->
-                        "Rejecting writes that grow the tree with BadArguments. " + usage(treeBytes) + ". " + remedy();
-                    case PROPOSALS ->
-                        "Rejecting writes with OperationTimeout: uncommitted proposals use more than their share"
-                                + " of heap. Check the disks and the network, or raise -Xmx.";
-                    case MULTI ->
-                        "Rejecting a multi with BadArguments: the free heap is too small. Split it, or raise -Xmx.";
-                    case SESSIONS ->
-                        "Rejecting new sessions: the heap allows " + budget.maxSessions()
-                                + ". Look for a client that leaks sessions, or raise -Xmx.";
-                };
-        warn(out, text + " Rejected " + details.get() + " (" + log.count() + " rejected since the start).");
+
+    /** Describes a tree that has reached the limit, and the way out. */
+    public String describeFull(long treeBytes) {
+        return usage(treeBytes) + ". " + remedy();
     }
 
     private String usage(long treeBytes) {

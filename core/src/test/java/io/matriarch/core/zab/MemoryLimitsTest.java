@@ -1,5 +1,6 @@
 package io.matriarch.core.zab;
 
+import io.matriarch.core.database.Overload;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,7 +71,7 @@ class MemoryLimitsTest {
         assertThat(fill(writes)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
 
         assertThat(treeBytes()).isBetween(LIMIT * 85 / 100, LIMIT);
-        assertThat(limits().rejected(MemoryLimits.Shortage.TREE)).isOne();
+        assertThat(limits().overload().count(Overload.TREE_FULL)).isOne();
     }
 
     @ParameterizedTest

@@ -1,9 +1,9 @@
 package io.matriarch.server.metrics;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
-import io.matriarch.core.database.MemoryLimits.Shortage;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
@@ -154,15 +154,15 @@ final class CoreMetrics {
         counter(
                 "matriarch_tree_full_rejections",
                 "writes rejected because the tree was at its limit",
-                limits.rejected(Shortage.TREE));
+                limits.overload().count(Overload.TREE_FULL));
         counter(
                 "matriarch_proposal_memory_rejections",
                 "writes rejected because uncommitted proposals used too much memory",
-                limits.rejected(Shortage.PROPOSALS) + limits.rejected(Shortage.MULTI));
+                limits.overload().count(Overload.PROPOSALS_FULL) + limits.overload().count(Overload.MULTI_TOO_LARGE));
         counter(
                 "matriarch_session_limit_rejections",
                 "sessions rejected because the session limit for this heap size was reached",
-                limits.rejected(Shortage.SESSIONS));
+                limits.overload().count(Overload.SESSIONS_FULL));
     }
 
     private void ledger(HeapLedger ledger) {

@@ -1,8 +1,8 @@
 package io.matriarch.core.request.write;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryLimits;
-import io.matriarch.core.database.MemoryLimits.Shortage;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.request.write.ZnodeChanges.Call;
 import io.matriarch.core.tree.DataTree;
@@ -62,7 +62,7 @@ final class WriteAdmission {
             return ErrorCode.OK;
         }
         reject(
-                Shortage.TREE,
+                Overload.TREE_FULL,
                 call,
                 () -> write(growth.path()) + " exceeds "
                         + (growth.kind() == TreeGrowth.Kind.DATA
@@ -77,7 +77,7 @@ final class WriteAdmission {
         int changes = request instanceof Request.Multi multi ? multi.ops().size() : 1;
         if (changes > MIN_CHANGES && changes > limitBytes(0) / CHANGE_BYTES) {
             reject(
-                    Shortage.MULTI,
+                    Overload.MULTI_TOO_LARGE,
                     call,
                     () -> write(pathOf(request)) + " has " + changes + " operations, and the limit is now "
                             + Math.max(MIN_CHANGES, limitBytes(0) / CHANGE_BYTES));
@@ -90,7 +90,7 @@ final class WriteAdmission {
             return ErrorCode.OK;
         }
         reject(
-                Shortage.PROPOSALS,
+                Overload.PROPOSALS_FULL,
                 call,
                 () -> write(pathOf(request)) + " exceeds the limit of " + Sizes.memory(limitBytes()));
         return ErrorCode.OPERATION_TIMEOUT;
@@ -125,7 +125,7 @@ final class WriteAdmission {
         if (sessions < limits.budget().maxSessions()) {
             return ErrorCode.OK;
         }
-        reject(Shortage.SESSIONS, call, () -> sessions + " sessions are open");
+        reject(Overload.SESSIONS_FULL, call, () -> sessions + " sessions are open");
         return ErrorCode.CONNECTION_LOSS;
     }
 
@@ -161,14 +161,23 @@ final class WriteAdmission {
         return tree.heapBytes() + growthBytes;
     }
 
-    private void reject(Shortage shortage, Call call, Supplier<String> reason) {
-        limits.reject(
-                shortage,
-                call.sessionId(),
-                () -> client(call) + ": " + reason.get(),
-                treeBytes(),
-                call.wallMillis(),
-                out);
+    private void reject(Overload cause, Call call, Supplier<String> reason) {
+        // Every attempt to open a session has a new id.
+        long subject = cause == Overload.SESSIONS_FULL ? 0 : call.sessionId();
+        limits.overload().add(cause, subject, call.wallMillis(), out,
+                () -> explain(cause) + " Rejected " + client(call) + ": " + reason.get() + ".");
+    }
+
+    private String explain(Overload cause) {
+        return switch (cause) {
+            case TREE_FULL -> "Rejecting writes that grow the tree with BadArguments. " + limits.describeFull(treeBytes());
+            case PROPOSALS_FULL -> "Rejecting writes with OperationTimeout: uncommitted proposals use more than their share"
+                    + " of heap. Check the disks and the network, or raise -Xmx.";
+            case MULTI_TOO_LARGE -> "Rejecting a multi with BadArguments: the free heap is too small. Split it, or raise -Xmx.";
+            case SESSIONS_FULL -> "Rejecting new sessions: the heap allows " + limits.budget().maxSessions()
+                    + ". Look for a client that leaks sessions, or raise -Xmx.";
+            default -> throw new IllegalArgumentException(cause + " does not reject a write");
+        };
     }
 
     private static String client(Call call) {

@@ -1,0 +1,76 @@
+package io.matriarch.core.database;
+
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.TraceEvent;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Counts each {@link Overload}, and logs it once a minute for each session or server, so that a client that retries hides no other. */
+public final class OverloadLog {
+    private static final long INTERVAL_MILLIS = 60_000;
+    private static final int SUBJECTS_PER_INTERVAL = 20;
+
+    private final Map<Overload, Entry> entries = new EnumMap<>(Overload.class);
+
+    private static final class Entry {
+        final Set<Long> logged = new HashSet<>();
+        long count;
+        long intervalStartMillis;
+        long lastMillis;
+
+        @Nullable
+        String lastLine;
+    }
+
+    /** Counts an occurrence that may be too brief to log. */
+    public void add(Overload cause) {
+        entryOf(cause).count++;
+    }
+
+    /** Counts and logs an occurrence. {@code subject} is the ID of the session or the server that it concerns. */
+    public void add(Overload cause, long subject, long wallMillis, EffectSink out, Supplier<String> text) {
+        add(cause);
+        log(cause, subject, wallMillis, out, text);
+    }
+
+    /** Logs an occurrence that is already counted. */
+    public void log(Overload cause, long subject, long wallMillis, EffectSink out, Supplier<String> text) {
+        Entry entry = entryOf(cause);
+        entry.lastMillis = wallMillis;
+        if (entry.lastLine == null || Math.abs(wallMillis - entry.intervalStartMillis) >= INTERVAL_MILLIS) {
+            entry.intervalStartMillis = wallMillis;
+            entry.logged.clear();
+        }
+        if (entry.logged.size() < SUBJECTS_PER_INTERVAL && entry.logged.add(subject)) {
+            entry.lastLine = text.get();
+            out.trace(new TraceEvent.Warning(topicOf(cause), entry.lastLine + " (" + entry.count + " since the start)"));
+        }
+    }
+
+    /** The occurrences since the server started. */
+    public long count(Overload cause) {
+        return entryOf(cause).count;
+    }
+
+    /** The last line that was logged for the cause, or null if the cause has not occurred within a minute. */
+    public @Nullable String recent(Overload cause, long wallMillis) {
+        Entry entry = entryOf(cause);
+        return Math.abs(wallMillis - entry.lastMillis) < INTERVAL_MILLIS ? entry.lastLine : null;
+    }
+
+    private Entry entryOf(Overload cause) {
+        return entries.computeIfAbsent(cause, absent -> new Entry());
+    }
+
+    private static TraceEvent.Topic topicOf(Overload cause) {
+        return switch (cause) {
+            case COMMIT_DELAYED, LEARNER_BEHIND, LEARNER_DROPPED, LEARNER_TOO_SMALL -> TraceEvent.Topic.ZAB;
+            case SNAPSHOT_BEHIND, TREE_FULL, PROPOSALS_FULL, MULTI_TOO_LARGE, SESSIONS_FULL -> TraceEvent.Topic.STORAGE;
+            default -> TraceEvent.Topic.SESSION;
+        };
+    }
+}
