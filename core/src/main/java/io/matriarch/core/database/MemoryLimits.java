@@ -4,32 +4,25 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.text.Sizes;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the limit on the tree's heap use, and warns when the tree approaches it. A leader applies the smallest limit of all members
- * that have reported one. It keeps the limit of a disconnected member, because that member must be able to return.
+ * Tracks the limit on the tree's heap use, and warns when the tree approaches it. A leader applies what a quorum can hold.
  */
 public final class MemoryLimits {
     public static final int WARNING_PERCENT = 80;
     private static final int RECOVERY_PERCENT = 75;
 
-    /** The limits of other servers are kept, in case they become members, until there are this many. */
-    private static final int MAX_REPORTED = 1024;
 
     private static final long MIN_RESERVE_BYTES = 512 << 10;
 
 
     private final MemoryBudget budget;
     private final HeapLedger ledger;
-    private final Map<Long, Long> reported = new TreeMap<>();
     private final OverloadLog overload = new OverloadLog();
 
-    /** The smallest limit of the other members. */
+    /** The limit of the smallest follower that the quorum needs. */
     private long memberLimitBytes = MemoryBudget.NO_LIMIT;
 
     private @Nullable ServerId limitedBy;
@@ -48,7 +41,7 @@ public final class MemoryLimits {
         return budget;
     }
 
-    /** The limit in effect: on a leader the smallest of all members, otherwise this server's own. */
+    /** The limit in effect: on a leader that of its quorum, otherwise this server's own. */
     public long treeLimitBytes() {
         return Math.min(memberLimitBytes, ledger.treeLimitBytes());
     }
@@ -64,7 +57,7 @@ public final class MemoryLimits {
         return scaled(ledger.overwriteLimitBytes());
     }
 
-    /** Scales a size of this server to the smallest member. */
+    /** Scales a size of this server to the smallest follower that the quorum needs. */
     private long scaled(long bytes) {
         long ownBytes = Math.min(ledger.treeLimitBytes(), budget.heapBytes());
         return memberLimitBytes >= ownBytes ? bytes : (long) ((double) bytes * memberLimitBytes / ownBytes);
@@ -74,23 +67,11 @@ public final class MemoryLimits {
         return overload;
     }
 
-    /** Records the limit of a member. It takes effect with {@link #applyMembers}. */
-    public void reported(ServerId member, long limitBytes) {
-        reported.put(member.value(), limitBytes);
-    }
 
-    /** Applies the smallest limit of this server and the members. */
-    public void applyMembers(Predicate<ServerId> isMember) {
-        applyOwn();
-        if (reported.size() > MAX_REPORTED) {
-            reported.keySet().removeIf(id -> !isMember.test(new ServerId(id)));
-        }
-        reported.forEach((id, limitBytes) -> {
-            if (limitBytes < memberLimitBytes && isMember.test(new ServerId(id))) {
-                memberLimitBytes = limitBytes;
-                limitedBy = new ServerId(id);
-            }
-        });
+    /** Applies the limit of a follower that the quorum needs, if it is below this server's. */
+    public void applyQuorum(ServerId follower, long limitBytes) {
+        memberLimitBytes = limitBytes;
+        limitedBy = follower;
     }
 
     /** Applies only this server's limit. */
@@ -115,13 +96,20 @@ public final class MemoryLimits {
     }
 
     private String nearLimit(long treeBytes) {
-        return usage(treeBytes) + ". At the limit, the leader rejects writes that grow the tree. " + remedy();
+        return usage(treeBytes) + ". At the limit, the leader rejects writes that grow the tree. If a quorum has more room, it continues"
+ + " without the smaller server instead. " + remedy();
     }
 
 
     /** Describes a tree that has reached the limit, and the way out. */
     public String describeFull(long treeBytes) {
         return usage(treeBytes) + ". " + remedy();
+    }
+
+    /** Describes a learner that stays out because the tree has outgrown its heap. */
+    public static String describeTooSmall(String server, long treeBytes, long limitBytes) {
+        return "Not synchronizing " + server + ": the tree uses about " + Sizes.memory(treeBytes) + " of heap, and its limit is "
+                + Sizes.memory(limitBytes) + ". It joins when the tree fits. Delete znodes, or raise -Xmx on " + server + ".";
     }
 
     private String usage(long treeBytes) {

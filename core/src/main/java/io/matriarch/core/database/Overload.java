@@ -8,7 +8,7 @@ public enum Overload {
     RESPONSE_DELAYED,
     /** Half ticks in which the oldest proposal did not commit, because the fastest quorum or the leader's disk was slow. */
     COMMIT_DELAYED,
-    /** Times that this server took no transactions until its snapshot had advanced. */
+    /** Snapshots for which transactions on this server had to wait. */
     SNAPSHOT_BEHIND,
 
     /** Writes that were rejected because they would grow the tree beyond its limit. */

@@ -6,10 +6,8 @@ import io.matriarch.core.tree.HeapEstimate;
 
 /**
  * Divides {@link HeapLedger.Buffer#REPLICATION} into thirds: uncommitted proposals, the <i>log tail</i>, and old versions that snapshots
- * retain. The log tail is what recent commits, the storage backlog and all peer backlogs hold. Each is a suffix of the log and shares its
- * arrays with the others, so one limit covers them all.
- *
- * <p>Writers are slowed down when a third is full. The hard limits add room for the proposals that are in flight at that moment.
+ * retain. The log tail is what recent commits and the storage backlog hold. Both are suffixes of the log and share their arrays, so one
+ * limit covers them. The hard limits add room for the proposals that are in flight when a third is full.
  */
 public final class ReplicationMemory {
     /** The objects around one payload, in all queues of the log tail. */
@@ -17,29 +15,6 @@ public final class ReplicationMemory {
     /** The limit of the storage backlog with any heap, and of the log tail if the heap size is unknown. */
     public static final long MAX_BACKLOG_BYTES = 64L << 20;
 
-    /** How far a buffer is above its target, in ascending order. SLOWDOWN carries the {@link #level}. */
-    public enum Pressure {
-        NONE(0),
-        /** Large and frequent writes must wait. */
-        HIGH(1),
-        /** All writes must wait. */
-        CRITICAL(2);
-
-        public final int level;
-
-        Pressure(int level) {
-            this.level = level;
-        }
-
-        /** Returns NONE for an unknown level. */
-        public static Pressure ofLevel(long level) {
-            return level == HIGH.level ? HIGH : level == CRITICAL.level ? CRITICAL : NONE;
-        }
-
-        public Pressure max(Pressure other) {
-            return other.level > level ? other : this;
-        }
-    }
 
     private final MemoryLimits limits;
     private long fixedBytes;
@@ -76,7 +51,7 @@ public final class ReplicationMemory {
         return (fixedBytes > 0 ? fixedBytes : limits.ledger().limitBytes(HeapLedger.Buffer.REPLICATION)) / 3;
     }
 
-    /** The size of the log tail at which the slowest peer is disconnected. */
+    /** The size of the log tail beyond which a learner is fed from the log on disk. */
     public long tailLimitBytes() {
         return isBounded() ? 2 * shareBytes() + largestEntryBytes : MAX_BACKLOG_BYTES;
     }
@@ -86,24 +61,13 @@ public final class ReplicationMemory {
         return Math.min(MAX_BACKLOG_BYTES, tailLimitBytes());
     }
 
-    /**
-     * The pressure of a buffer that is released when some work ends. The target grows with the work's {@code progress}, from 0 to 1, so
-     * that writes slow down evenly instead of stopping until the end.
-     */
-    public Pressure pressure(long usedBytes, double progress) {
-        long targetBytes = (long) (shareBytes() * (1 + 3 * progress) / 4);
-        if (usedBytes <= targetBytes || !isBounded()) {
-            return Pressure.NONE;
-        }
-        return usedBytes > targetBytes + shareBytes() / 2 + largestEntryBytes ? Pressure.CRITICAL : Pressure.HIGH;
-    }
 
-    /** The pressure of the old versions that {@code snapshot} retains. Proposals in flight alone do not make it critical. */
-    public Pressure pressure(FrozenTree snapshot) {
-        Pressure pressure = pressure(snapshot.retainedBytes(), snapshot.progress());
-        return pressure == Pressure.CRITICAL && snapshot.retainedBytes() <= tailLimitBytes() + largestEntryBytes
-                ? Pressure.HIGH
-                : pressure;
+    /**
+     * Whether a server must take no transactions until its own {@code snapshot} has advanced. The target grows with the progress, so that
+     * there are many short pauses instead of one until the end.
+     */
+    public boolean isBehind(FrozenTree snapshot) {
+        return isBounded() && snapshot.retainedBytes() > (long) (shareBytes() * (1 + 3 * snapshot.progress()) / 2);
     }
 
     /** Whether {@code snapshot} retains so much that it must be abandoned. */

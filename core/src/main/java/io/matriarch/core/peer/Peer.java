@@ -160,7 +160,7 @@ public final class Peer {
         if (!isHalted) {
             preparation.prepareFor(roles.role().zabRole());
             restoration.advance(roles.role().zabRole());
-            roles.role().zabRole().snapshotPressure(snapshots.limitMemory());
+            roles.role().zabRole().setSnapshotBehind(snapshots.limitMemory());
             if (!roles.settle(isStopping)) {
                 stop();
             }

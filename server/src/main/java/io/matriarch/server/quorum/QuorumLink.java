@@ -1,5 +1,6 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -52,7 +53,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     private @Nullable ServerId learner;
     private @Nullable Channel channel;
-    private @Nullable SendQueue queue;
+    private @Nullable Outbox outbox;
     private @Nullable SnapshotDecoder snapshot;
     private final LearnerTraffic traffic = new LearnerTraffic();
     private long mostWaitingBytes;
@@ -95,19 +96,26 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     /** Queues a packet for the end of the batch, using {@code scratch} as the encoding buffer. */
     public void send(QuorumPacket packet, JuteWriter scratch) {
         traffic.sent(packet);
-        submit(packet, scratch);
+        scratch.resetToShare();
+packet.encode(scratch);
+submit(scratch);
     }
 
     /** Sends a snapshot piece immediately, and reports LinkWritable when the socket has accepted it. */
     public void send(SnapshotPiece piece, JuteWriter scratch) {
-        submit(piece, scratch);
+        scratch.resetToShare();
+        SnapshotEncoder.encode(piece, scratch);
+        if (piece instanceof SnapshotPiece.End) {
+            SnapshotEncoder.encodeSignature(scratch);
+        }
+        submit(scratch);
         tellWhenTaken();
     }
 
     /** Flushes the queued output, and reports LinkWritable when the socket has accepted it. */
     public void tellWhenTaken() {
-        if (queue != null && !isClosed) {
-            queue.whenTaken(isTaken -> {
+        if (outbox != null && !isClosed) {
+            outbox.flushThen(isTaken -> {
                 if (isTaken && !isClosed) {
                     events.add(new Event.LinkWritable(id));
                 }
@@ -122,11 +130,11 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         if (giveUp != null) {
             giveUp.run();
         }
-        if (channel == null || queue == null) {
+        if (channel == null || outbox == null) {
             return;
         }
         Channel closing = channel;
-        queue.whenTaken(isTaken -> closing.close());
+        outbox.flushThen(isTaken -> closing.close());
         // Close after a second even if the peer does not read. The peer does not need the remaining output.
         channel.eventLoop().schedule(() -> closing.close(), 1, java.util.concurrent.TimeUnit.SECONDS);
     }
@@ -164,14 +172,14 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Returns the number of bytes queued for the peer. */
     public long waitingBytes() {
-        return queue == null ? 0 : queue.queuedBytes() + queue.encodedBytes();
+        return outbox == null ? 0 : outbox.backlogBytes();
     }
 
-    private void submit(Object message, JuteWriter scratch) {
-        if (isClosed || queue == null) {
+    private void submit(JuteWriter encoded) {
+        if (isClosed || outbox == null) {
             return;
         }
-        queue.send(message, scratch);
+        outbox.append(encoded);
         long waiting = waitingBytes();
         mostWaitingBytes = Math.max(mostWaitingBytes, waiting);
         if (waiting > SMALL_BUFFER_BYTES) {
@@ -185,9 +193,6 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         return received.length();
     }
 
-    long encodedBytes() {
-        return queue == null ? 0 : queue.encodedBytes();
-    }
 
     /** All memory that this connection keeps in use. */
     long heldBytes() {
@@ -213,8 +218,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private void release() {
-        if (queue != null) {
-            queue.discard();
+        if (outbox != null) {
+            outbox.discard();
         }
         backlogs.remove(this);
     }
@@ -240,7 +245,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             return;
         }
         channel = begun;
-        queue = new SendQueue(new Outbox(begun, touched), events::nextTurn, backlogs);
+        outbox = new Outbox(begun, touched);
         backlogs.add(this);
         begun.closeFuture().addListener(closed -> release());
         if (isHeld) {

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data of TREELIMIT: the largest tree that a learner can hold. Sent only to a server that announced the capability in LEADERINFO.
+ * A leader responds with the size of its tree if the learner is too small for it.
  *
  * <pre>
  * serverid long | limitBytes long
  * </pre>
  *
- * @param sid the learner; an observer master forwards the packets of its observers
+ * @param sid the sender; an observer master of an earlier release forwards the packets of its observers
  * @param limitBytes the limit on the tree's estimated heap use, at least 1; Long.MAX_VALUE for none
  */
 public record TreeLimit(ServerId sid, long limitBytes) {

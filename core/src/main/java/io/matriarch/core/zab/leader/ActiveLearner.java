@@ -1,6 +1,6 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
+import java.util.Objects;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
@@ -27,10 +27,7 @@ final class ActiveLearner implements LearnerState {
     long owesSinceNanos;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
-    /** The last SLOWDOWN, which arrived at {@code pressureNanos}. */
-    Pressure pressure = Pressure.NONE;
 
-    long pressureNanos;
     /** When a slow packet was last seen on the connection (ZAB-R33); null if there was none. */
     @Nullable
     Now slowPacketAt;
@@ -40,7 +37,7 @@ final class ActiveLearner implements LearnerState {
     ActiveLearner(LearnerLink link, Synchronizing before, Limits limits, Now now) {
         this.link = link;
         this.order = new SyncOrder(link);
-        this.ackedThrough = before.sentThrough;
+        this.ackedThrough = Objects.requireNonNull(before.pass).through();
         this.hasShortHeartbeats = limits.heartbeat().isEnabled() && link.has(Capabilities.HEARTBEATS);
         this.heartbeats = new LinkHeartbeats(limits);
         heartbeats.heardSince(

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import java.util.stream.Collectors;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
@@ -36,6 +37,7 @@ final class CommitTracker {
     private final Listener listener;
 
     private Zxid ownLogged = Zxid.NONE;
+private boolean isSnapshotBehind;
     private @Nullable Proposal reconfiguration;
     private @Nullable ServerId successor;
     /** The last proposal made while the latest reconfiguration was pending; null once that proposal is committed. */
@@ -106,10 +108,31 @@ final class CommitTracker {
         }
     }
 
+    /** Commits nothing while this server's own snapshot retains too many old versions. Returns whether that has just ended. */
+    boolean setSnapshotBehind(boolean isBehind) {
+        boolean hasCaughtUp = isSnapshotBehind && !isBehind;
+        isSnapshotBehind = isBehind;
+        return hasCaughtUp;
+    }
+
+    /** Clients stop writing when they get no responses, which bounds the memory if only this disk is slow. */
+    private boolean isOwnDiskBehind() {
+        return isSnapshotBehind || gate.waitingBytes() > history.buffers().storageLimitBytes();
+    }
+
+    /** Says what the oldest proposal waits for, which must exist. */
+    String describeAwaited() {
+        Zxid oldest = history.pending().getFirst().zxid();
+        return isOwnDiskBehind()
+                ? "the disk of this server, the leader"
+                : "a quorum. Check the CPU, disk and network of the servers that have not stored them: "
+                        + membership.active().voters().stream().filter(sid -> oldest.isAfter(loggedBy(sid))).sorted()
+                                .map(ServerId::toString).collect(Collectors.joining(", "));
+    }
+
     /** Commits all proposals that have reached a quorum. */
     void advance() {
-        // Clients stop writing when they get no responses, which bounds the backlog if only this disk stalls.
-        if (successor != null || gate.waitingBytes() > history.buffers().storageLimitBytes()) {
+        if (successor != null || isOwnDiskBehind()) {
             return;
         }
         Proposal pending = reconfiguration;

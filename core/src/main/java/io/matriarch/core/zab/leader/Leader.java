@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
@@ -17,7 +16,6 @@ import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.quorum.TreeLimit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +60,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Creates a leader. {@code isExpected} means that every voter took part in the election, so all are expected to connect. */
     public Leader(ZabContext zab, boolean isExpected) {
         this.zab = zab;
-        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.out(), this);
+        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
         long expectedUntilNanos =
                 isExpected ? zab.now().plusMillis(zab.limits().initMillis() / 2) : VoterSupport.NOBODY_EXPECTED;
         this.support = new VoterSupport(
@@ -71,7 +69,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         this.discovery = new LeaderDiscovery(
                 zab.membership(), zab.epochs(), zab.history(), zab.gate(), zab.capabilities(), links, support, exit);
         this.synchronization =
-                new LeaderSynchronization(zab.history(), zab.membership(), zab.observers(), zab.out(), links);
+                new LeaderSynchronization(zab, links);
         this.electedNanos = zab.now().nanos();
         enter(Phase.PROMISES);
     }
@@ -167,7 +165,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     public void resignAfterReload() {
         isReloading = true;
         Objects.requireNonNull(broadcast).retire();
-        links.dropAllBut(LearnerLink::isActive, RESTORED);
+        links.dropAllBut(link -> link.isActive() && link.feed.queued() == 0, RESTORED);
         zab.clientService().suspend(zab.now(), RESTORED);
     }
 
@@ -309,10 +307,6 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         advanceIfQuorum();
     }
 
-    @Override
-    public void treeLimitReported(TreeLimit limit) {
-        MemberTreeLimits.record(zab, limit);
-    }
 
     @Override
     public void acknowledgedNewLeader(LearnerLink link) {
@@ -327,7 +321,10 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     @Override
     public void ping() {
-        links.ping(zab.history().lastLogged());
+        if (phase == Phase.SYNCHRONIZATION) {
+links.copy().forEach(synchronization::reconsider);
+}
+links.ping(zab.history().lastLogged());
     }
 
     @Override
@@ -367,7 +364,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
             if (phase == Phase.SYNCHRONIZATION && support.isVoter(link)) {
                 awaitQuorum(); // a large snapshot is making progress, and another leader would have to start over
             }
-            synchronization.linkWritable(link);
+            if (broadcast == null) {
+link.feed.linkWritable();
+} else {
+broadcast.linkWritable(link);
+}
         }
     }
 
@@ -515,9 +516,9 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     }
 
     @Override
-    public void snapshotPressure(Pressure pressure) {
-        if (broadcast != null) {
-            broadcast.snapshotPressure(pressure);
+    public void setSnapshotBehind(boolean isBehind) {
+        if (broadcast != null && !exit.isDue()) {
+broadcast.setSnapshotBehind(isBehind);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.SessionActivity;
@@ -23,7 +22,6 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.SessionTouch;
-import io.matriarch.wire.quorum.TreeLimit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +45,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     private final LeaderSessions leaderSessions;
     private final CommitTracker commitment;
     private final Proposer proposer;
-    private final ReplicationPressure pressure;
-    private final WriteThrottle throttle;
+    private final ReplicationLag lag;
+private final TransferPacer pacer;
+private final MemberTreeLimits treeLimits;
     private final SessionCloses closes;
     private final LeaderRequests requests;
     private final ZnodeReaper removals;
@@ -92,11 +91,11 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 links,
                 exit,
                 Zxid.of(discovery.epoch(), 0));
-        this.pressure = new ReplicationPressure(zab, links);
-        this.throttle = new WriteThrottle(zab, links, pressure);
+        this.lag = new ReplicationLag(zab, links);
+this.pacer = new TransferPacer(zab, links);
+this.treeLimits = new MemberTreeLimits(zab, links);
         this.closes = new SessionCloses(zab, proposer);
-        this.requests = new LeaderRequests(
-                zab.self(), zab.clientService(), zab.clock(), sessions, proposer, throttle, closes, confirmed);
+        this.requests = new LeaderRequests(zab, sessions, proposer, closes, confirmed);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
         this.succession = new Succession(zab, links, proposer, commitment, exit);
         this.nextQuorumCheckNanos = zab.now().plusMillis(zab.limits().tickMillis());
@@ -134,7 +133,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     /** Starts serving. Every session's timeout restarts in full (CLIENT-10.1). */
     void start() {
         zab.gate().onLogDurable(this::loggedThrough);
-        MemberTreeLimits.apply(zab);
+        treeLimits.apply();
         KeeperSurvey.refresh(zab, links);
         Now now = zab.now();
         zab.history().tree().sessions().forEach((id, timeoutMillis) -> {
@@ -223,8 +222,8 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     }
 
     @Override
-    public void treeLimitReported(TreeLimit limit) {
-        MemberTreeLimits.record(zab, limit);
+    public void treeLimitReported() {
+treeLimits.apply();
     }
 
     @Override
@@ -236,6 +235,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         ActiveLearner learner = synchronization.end(link, deferred);
         if (learner != null) {
             heartbeats.begin(learner);
+treeLimits.apply();
             EnsembleIds.learnerJoined(zab, links, link);
         }
     }
@@ -251,16 +251,17 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             case PacketType.REQUEST -> requests.forwarded(learner, packet);
             case PacketType.REVALIDATE -> requests.revalidate(learner.link, packet);
             case PacketType.PING -> pinged(learner, packet);
-            case PacketType.SLOWDOWN -> {
-                learner.pressure = Pressure.ofLevel(packet.zxid());
-                learner.pressureNanos = zab.now().nanos();
-            }
+            case PacketType.SLOWDOWN -> learner.link.feed.setPaused(packet.zxid() != 0);
             case PacketType.TRANSFER -> succession.received(learner.link, packet);
             default -> {} // Compat: unknown types are ignored (ZAB-3)
         }
     }
 
-    private void pinged(ActiveLearner learner, QuorumPacket packet) {
+    void linkWritable(LearnerLink link) {
+pacer.linkWritable(link);
+}
+
+private void pinged(ActiveLearner learner, QuorumPacket packet) {
         for (SessionTouch touch : SessionTouch.decodeAll(packet.data())) {
             sessions.touch(zab.now(), touch.sessionId(), touch.timeoutMillis());
         }
@@ -277,7 +278,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         synchronization.release(link);
         confirmed.forget(link);
         proposer.forget(link);
-        throttle.forget(link);
+        treeLimits.apply();
         closes.forget(link);
         lease.renew();
         succession.leaveIfFollowed();
@@ -324,7 +325,8 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         zab.history().commitThrough(zab.now(), newest);
         zab.history().traceFirstCommit(before, newest, zab.out());
         proposer.applied(newest);
-        synchronization.dropOvertaken();
+        lag.committed();
+treeLimits.committed();
         lease.committed();
         resignIfTreeIsWrong();
         confirmed.answer();
@@ -349,14 +351,16 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     // --- at the end of each step ---------------------------------------------------------------------------------
 
-    void snapshotPressure(Pressure own) {
-        pressure.setOwnSnapshot(own);
-        throttle.advance();
+    void setSnapshotBehind(boolean isBehind) {
+        if (commitment.setSnapshotBehind(isBehind)) {
+            reconsider();
+        }
     }
 
     /** Advances waiting closeSessions, a leadership transfer or an epoch rollover. */
     void advance() {
         closes.advance();
+pacer.advance();
         succession.advance();
         if (exit.isDue() || succession.isHandingOver()) {
             return;
@@ -375,11 +379,14 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     /** Starts a ping round and renews the sessions of this server's own clients. Called every half tick. */
     @Override
     public void ping() {
-        MemberTreeLimits.apply(zab);
+lag.check();
+lag.reportSlowCommit(commitment::describeAwaited);
+links.copy().forEach(synchronization::reconsider);
+        treeLimits.apply();
         KeeperSurvey.refresh(zab, links);
         touchOwn();
         // A request that waits for the next epoch may still belong to a closed session.
-        if (!proposer.isHolding() && throttle.isEmpty() && closes.isEmpty()) {
+        if (!proposer.isHolding()   && closes.isEmpty()) {
             leaderSessions.answeredByAll(pingRounds.answeredByAll());
         }
         pingRounds.begin();
@@ -438,7 +445,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         }
         long expiry = proposer.isHolding() ? Long.MAX_VALUE : sessions.deadlineNanos();
         long own = Math.min(Math.min(nextQuorumCheckNanos, removals.deadlineNanos()), heartbeats.deadlineNanos());
-        own = Math.min(own, Math.min(pingRounds.deadlineNanos(), throttle.deadlineNanos()));
+        own = Math.min(own, Math.min(pingRounds.deadlineNanos(), pacer.deadlineNanos()));
         long rollOverNanos = rollOver == null ? Long.MAX_VALUE : rollOver.deadlineNanos();
         return Math.min(rollOverNanos, succession.deadlineNanos(Math.min(own, expiry)));
     }

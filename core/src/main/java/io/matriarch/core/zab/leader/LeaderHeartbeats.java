@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.DurabilityGate;
@@ -159,7 +160,7 @@ public final class LeaderHeartbeats {
         int leastMillis = isShort ? learner.heartbeats.minTimeoutMillis(timeoutMillis) : timeoutMillis;
         learner.heartbeats.sent(number, clock.now().nanos(), leastMillis);
         Heartbeat heartbeat = new Heartbeat(timeoutMillis, leastMillis);
-        learner.link.send(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode());
+        learner.link.feed.sendAhead(new QuorumPacket(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode(), null));
     }
 
     /** Handles the response to a fast heartbeat. */

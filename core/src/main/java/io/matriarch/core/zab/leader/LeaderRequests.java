@@ -1,5 +1,8 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.core.zab.ObserverConfig;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.service.ClientService;
@@ -30,25 +33,22 @@ final class LeaderRequests implements Upstream {
     private final StepClock clock;
     private final SessionTracker sessions;
     private final Proposer proposer;
-    private final WriteThrottle throttle;
+    private final ObserverConfig observers;
     private final SessionCloses closes;
     private final LeaderConfirmationQueue confirmed;
 
     LeaderRequests(
-            ServerId self,
-            ClientService clientService,
-            StepClock clock,
+            ZabContext zab,
             SessionTracker sessions,
             Proposer proposer,
-            WriteThrottle throttle,
             SessionCloses closes,
             LeaderConfirmationQueue confirmed) {
-        this.self = self;
-        this.clientService = clientService;
-        this.clock = clock;
+        this.self = zab.self();
+        this.clientService = zab.clientService();
+        this.clock = zab.clock();
         this.sessions = sessions;
         this.proposer = proposer;
-        this.throttle = throttle;
+        this.observers = zab.observers();
         this.closes = closes;
         this.confirmed = confirmed;
     }
@@ -58,17 +58,9 @@ final class LeaderRequests implements Upstream {
         write(request, null, clientService.isLocal(request.sessionId()));
     }
 
-    private void write(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
-        throttle.submit(
-                origin,
-                request.sessionId(),
-                WriteThrottle.Kind.WRITE,
-                request.body().length(),
-                () -> propose(request, origin, isLocalHere));
-    }
 
-    private void propose(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
-        if (request.opcode() == OpCode.CLOSE_SESSION && !throttle.needsOrder(origin)) {
+    private void write(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
+        if (request.opcode() == OpCode.CLOSE_SESSION && !needsOrder(origin)) {
             closes.submit(origin, request.sessionId(), () -> proposer.propose(request, origin, isLocalHere));
         } else {
             closes.proposeNow(request.sessionId());
@@ -76,11 +68,14 @@ final class LeaderRequests implements Upstream {
         }
     }
 
-    private void inTurn(@Nullable LearnerLink origin, long sessionId, WriteThrottle.Kind kind, Runnable request) {
-        throttle.submit(origin, sessionId, kind, 0, () -> {
-            closes.proposeNow(sessionId);
-            proposer.inTurn(origin, request);
-        });
+    /** Compat: a ZooKeeper learner, also behind an observer master, expects all its requests in order. */
+    private boolean needsOrder(@Nullable LearnerLink origin) {
+        return origin != null && (!origin.has(Capabilities.CUMULATIVE) || observers.isServed());
+    }
+
+    private void inTurn(@Nullable LearnerLink origin, long sessionId, Runnable request) {
+        closes.proposeNow(sessionId);
+        proposer.inTurn(origin, request);
     }
 
     @Override
@@ -88,7 +83,7 @@ final class LeaderRequests implements Upstream {
         inTurn(
                 null,
                 sessionId,
-                WriteThrottle.Kind.SYNC,
+                 
                 () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
     }
 
@@ -117,7 +112,7 @@ final class LeaderRequests implements Upstream {
     void forwarded(ActiveLearner learner, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.decode(packet.data());
         if (request.opcode() == OpCode.SYNC) {
-            inTurn(learner.link, request.sessionId(), WriteThrottle.Kind.SYNC, () -> sync(learner));
+            inTurn(learner.link, request.sessionId(),   () -> sync(learner));
             return;
         }
         // Compat: ZooKeeper learners send null with createSession, and with closeSession for a session that has no
@@ -170,7 +165,7 @@ final class LeaderRequests implements Upstream {
                 link,
                 LeaderConfirmationQueue.Kind.REVALIDATION,
                 Zxid.ZERO,
-                () -> inTurn(link, asked.sessionId(), WriteThrottle.Kind.REVALIDATION, take));
+                () -> inTurn(link, asked.sessionId(),   take));
     }
 
     private boolean resume(Revalidation asked, ServerId through) {

@@ -1,7 +1,8 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.database.ReplicationMemory;
-import io.matriarch.core.port.Effect;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.quorum.QuorumPacket;
+import java.util.Objects;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -19,9 +20,7 @@ import io.matriarch.core.zab.log.SyncPlan;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +29,16 @@ final class LeaderSynchronization {
     /** The estimated heap overhead of a decoded transaction on a learner, excluding its payload and strings. */
     private static final int PROPOSAL_BYTES = 300;
 
-    /** While an overtaken learner catches up, clients may write one byte for this many that it receives, so its lag shrinks. */
-    private static final int CATCH_UP_RATIO = 4;
+    /** A learner needs about as long to install a snapshot as to receive this much. */
+    private static final int INSTALL_BYTES = 4 << 20;
 
-    private final History history;
+    private final ZabContext zab;
+private final History history;
     private final Membership membership;
     private final ObserverConfig observers;
     private final EffectSink out;
     private final LearnerLinks links;
+private final MemberTreeLimits treeLimits;
 
     private long epoch;
     private boolean isEstablished;
@@ -46,13 +47,14 @@ final class LeaderSynchronization {
 
     private boolean hasWarnedOf34;
 
-    LeaderSynchronization(
-            History history, Membership membership, ObserverConfig observers, EffectSink out, LearnerLinks links) {
-        this.history = history;
-        this.membership = membership;
-        this.observers = observers;
-        this.out = out;
+    LeaderSynchronization(ZabContext zab, LearnerLinks links) {
+        this.zab = zab;
+        this.history = zab.history();
+        this.membership = zab.membership();
+        this.observers = zab.observers();
+        this.out = zab.out();
         this.links = links;
+        this.treeLimits = new MemberTreeLimits(zab, links);
     }
 
     /** Sets the epoch that learners are synchronized to. */
@@ -67,8 +69,24 @@ final class LeaderSynchronization {
         history.setLogCostQuorum(false);
     }
 
-    /** Starts sending a learner what it lacks. An observer is rejected if too many synchronizations of that kind are running. */
+    /** Starts sending a learner what it lacks. If the tree does not fit into its heap, it waits for {@link #reconsider}. */
     void begin(LearnerLink link, LearnerState.AwaitingHistory learner) {
+        if (treeLimits.isTooSmall(link)) {
+            treeLimits.reportTooSmall(link);
+        } else {
+            start(link, learner);
+        }
+    }
+
+    /** Starts the synchronization of a waiting learner if the tree fits now, or if the quorum needs it. */
+    void reconsider(LearnerLink link) {
+        if (link.state() instanceof LearnerState.AwaitingHistory learner && !treeLimits.mustStayOut(link)) {
+            start(link, learner);
+        }
+    }
+
+    /** An observer is rejected if too many synchronizations of that kind are running. */
+    private void start(LearnerLink link, LearnerState.AwaitingHistory learner) {
         if (link.isOf34 && history.tree().hasNodesAbove34()) {
             refuse34(link);
             return;
@@ -82,14 +100,15 @@ final class LeaderSynchronization {
         }
         history.recentCommits().pin();
         LearnerState.Synchronizing sync = link.becomeSynchronizing(takesSnapshot, history.appliedBytes());
-        if (plan instanceof SyncPlan.Diff diff) {
+        link.feed.startAfter(plan instanceof SyncPlan.Trunc trunc ? trunc.to() : learner.logEnd());
+        if (plan instanceof SyncPlan.Diff) {
             link.send(PacketType.DIFF, upTo.value(), null);
-            finish(link, diff.entries(), upTo, "DIFF");
+            finish(link, sync, "DIFF");
         } else if (plan instanceof SyncPlan.Trunc trunc) {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
-            finish(link, trunc.entries(), upTo, "TRUNC");
+            finish(link, sync, "TRUNC");
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
-            beginLogPart(link, sync, fromLog.upTo(), false);
+            link.feed.reader().openLog(learner.logEnd(), fromLog.upTo(), history.config().snapshotSizeFactor());
         } else {
             beginSnapshot(link, sync);
         }
@@ -128,9 +147,25 @@ final class LeaderSynchronization {
                         && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
         boolean isComparable = !link.isOfUnknownHistory || learner.logEnd().equals(Zxid.ZERO);
         boolean hasFailed = usual instanceof SyncPlan.FromLog && logFailedThrough.isAfter(learner.logEnd());
-        return canFollow && isComparable && !hasFailed && !isCountedZooKeeperObserver(link)
-                ? usual
-                : new SyncPlan.Snap();
+        boolean isTooLong = usual instanceof SyncPlan.Diff diff && prefersSnapshot(link, bytesOf(diff.entries()));
+        return canFollow && isComparable && !hasFailed && !isTooLong && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
+    }
+
+    /** A backup needs every transaction, and {@code snapshotSizeFactor=0} asks for them. */
+    private boolean prefersSnapshot(LearnerLink link, long diffBytes) {
+        return isSnapshotCheaper(history, diffBytes) && !link.isTool(membership) && history.config().snapshotSizeFactor() != 0;
+    }
+
+    static boolean isSnapshotCheaper(History history, long diffBytes) {
+        return diffBytes > history.tree().heapBytes() + INSTALL_BYTES;
+    }
+
+    private static long bytesOf(List<LogEntry> entries) {
+        long bytes = 0;
+        for (LogEntry entry : entries) {
+            bytes += entry.payload().length();
+        }
+        return bytes;
     }
 
     /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */
@@ -148,100 +183,54 @@ final class LeaderSynchronization {
         return others >= (takesSnapshot ? observers.maxSnapSyncs() : observers.maxDiffSyncs());
     }
 
-    /** Sends the next snapshot chunk or batch of entries, now that the connection has written the previous one. */
-    void linkWritable(LearnerLink link) {
-        if (link.state() instanceof LearnerState.Synchronizing sync) {
-            sync.progressNanos = links.now().nanos();
-            if (sync.snapshot != null) {
-                sendPiece(link, sync, sync.snapshot);
-            } else if (sync.backlog != null) {
-                sendBatch(link, sync, sync.backlog);
-            } else {
-                readNext(link, sync);
-            }
-        }
-    }
 
     // --- DIFF from the log on disk (ZAB-8.1 case 5, ZAB-R11) ------------------------------------------------------
 
-    private void beginLogPart(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo, boolean isContinuation) {
-        long uncommittedBytes = history.between(upTo(), history.lastLogged()).stream()
-                .mapToLong(ReplicationMemory::bytesOf)
-                .sum();
-        sync.logPart = new LearnerState.LogPart(upTo, history.appendedHeapBytes() - uncommittedBytes, isContinuation);
-        readNext(link, sync);
-    }
 
-    private void readNext(LearnerLink link, LearnerState.Synchronizing sync) {
-        if (sync.logPart != null && !sync.logPart.isReading) {
-            sync.logPart.isReading = true;
-            double sizeFactor =
-                    sync.logPart.isContinuation ? 0 : history.config().snapshotSizeFactor();
-            out.emit(new Effect.ReadLog(link.id.value(), sync.sentThrough, sync.logPart.upTo, sizeFactor));
-        }
-    }
 
     /** Handles a batch of entries read from the log. */
     void logRead(Event.LogRead read) {
         LearnerLink link = links.get(new LinkId(read.readId()));
-        if (link != null && link.state() instanceof LearnerState.Synchronizing sync && sync.logPart != null) {
-            logRead(link, sync, sync.logPart, read);
+        if (link == null || !link.feed.reader().isWaiting()) {
+            return;
+        }
+        link.feed.reader().logRead(read);
+        if (link.state() instanceof LearnerState.Synchronizing sync && sync.pass == null) {
+            searched(link, sync, read);
+        } else if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
+            abandonLog(link, "the log could not be read to the end");
+        } else if (!link.isActive() && !link.has(Capabilities.SLOWS_DOWN) && exceedsHeap(read.entries(), link.feed.sentBytes())) {
+            abandonLog(link, "the missing part of the log exceeds this server's tree limit");
+        } else {
+            link.feed.advance();
         }
     }
 
-    private void logRead(
-            LearnerLink link, LearnerState.Synchronizing sync, LearnerState.LogPart part, Event.LogRead read) {
-        part.isReading = false;
-        if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
-            if (part.isDiffSent) {
-                sync.logPart = null;
-                abandonLog(link, "the log could not be read to the end");
-            } else {
-                switchToSnapshot(link, sync);
-            }
-            return;
-        }
-        for (LogEntry entry : read.entries()) {
-            // Such a learner applies or logs what it cannot buffer (ZAB-R35, ZAB-R38).
-            if (part.isContinuation && link.has(Capabilities.SLOWS_DOWN)) {
-                part.pressureFromBytes += ReplicationMemory.bytesOf(entry) / CATCH_UP_RATIO;
-            } else {
-                sync.sentHeapBytes += PROPOSAL_BYTES
-                        + 2 * HeapEstimate.ofArray(entry.payload().length());
-            }
-        }
-        // ZooKeeper and older releases buffer the whole DIFF.
-        boolean isTooLarge = expectedHeapBytes(part, read.entries(), sync.sentHeapBytes)
-                > history.memory().treeLimitBytes();
-        if (!part.isDiffSent && (isTooLarge || (read.entries().isEmpty() && isSearchOverdue(link, sync)))) {
-            out.emit(new Effect.EndLogRead(link.id.value()));
-            switchToSnapshot(link, sync);
-            return;
-        }
-        if (sync.sentHeapBytes > history.memory().treeLimitBytes()) {
-            abandonLog(link, "the missing part of the log exceeds this server's tree limit");
-            return;
-        }
-        boolean isDone = read.progress() == Event.LogRead.Progress.DONE;
-        if (!part.isDiffSent && (isDone || !read.entries().isEmpty())) {
-            part.isDiffSent = true;
-            link.send(PacketType.DIFF, upTo().value(), null);
-        }
-        sendCommitted(link, read.entries());
-        if (isDone) {
-            sync.logPart = null;
-            sync.sentThrough = part.upTo;
-            if (sync.isAcked) {
-                links.caughtUp(link);
-            } else {
-                finishFromMemory(link, sync, sync.takesSnapshot ? "SNAP" : "DIFF from the log");
-            }
-        } else if (read.entries().isEmpty()) {
-            readNext(link, sync);
+    /** Chooses between DIFF and SNAP once the search has found the learner's position. After DIFF, the choice is final. */
+    private void searched(LearnerLink link, LearnerState.Synchronizing sync, Event.LogRead read) {
+        boolean isSearching = read.entries().isEmpty() && read.progress() == Event.LogRead.Progress.MORE;
+        long diffBytes = expectedBytes(read.entries());
+        if (read.progress() == Event.LogRead.Progress.UNAVAILABLE
+                || prefersSnapshot(link, diffBytes)
+                || exceedsHeap(read.entries(), diffBytes)
+                || (isSearching && isSearchOverdue(link, sync))) {
+            link.feed.reader().reset();
+            beginSnapshot(link, sync);
+        } else if (isSearching) {
+            link.feed.reader().continueLog();
         } else {
-            out.emit(new Effect.AwaitWritable(link.id));
+            link.send(PacketType.DIFF, upTo().value(), null);
+            finish(link, sync, "DIFF from the log");
         }
     }
+
+    /** Whether a DIFF of entries like {@code sample} is too large for ZooKeeper and older releases, which buffer all of it. */
+    private boolean exceedsHeap(List<LogEntry> sample, long diffBytes) {
+        long entryBytes = Math.max(1, bytesOf(sample) / Math.max(1, sample.size()));
+        return !sample.isEmpty()
+                && diffBytes / entryBytes * (PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entryBytes)) > history.memory().treeLimitBytes();
+    }
+
 
     /**
      * Whether the search for the learner's position must end. The learner leaves after {@code initLimit} without a packet, and its next
@@ -249,24 +238,19 @@ final class LeaderSynchronization {
      */
     private boolean isSearchOverdue(LearnerLink link, LearnerState.Synchronizing sync) {
         return !link.isTool(membership)
-                && links.now().millisSince(sync.heardNanos) >= links.limits().initMillis() / 2;
+                && zab.now().millisSince(sync.heardNanos) >= zab.limits().initMillis() / 2;
     }
 
     /** Extrapolates the size of the whole range from its first batch. Of earlier epochs, only that batch is known. */
-    private static long expectedHeapBytes(LearnerState.LogPart part, List<LogEntry> first, long firstBytes) {
+    private long expectedBytes(List<LogEntry> first) {
         if (first.isEmpty()) {
             return 0;
         }
         Zxid last = first.get(first.size() - 1).zxid();
-        long rest = part.upTo.counter() - (last.epoch() == part.upTo.epoch() ? last.counter() : 0);
-        return firstBytes + firstBytes / first.size() * rest;
+        long rest = upTo().counter() - (last.epoch() == upTo().epoch() ? last.counter() : 0);
+return bytesOf(first) / first.size() * (first.size() + rest);
     }
 
-    private void switchToSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
-        sync.logPart = null;
-        sync.takesSnapshot = true;
-        beginSnapshot(link, sync);
-    }
 
     /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
     private void abandonLog(LearnerLink link, String reason) {
@@ -280,10 +264,11 @@ final class LeaderSynchronization {
 
     private void beginSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
         FrozenTree snapshot = history.tree().freeze();
-        sync.snapshot = snapshot;
-        sync.sentThrough = lastIn(snapshot);
-        link.send(PacketType.SNAP, label(link, sync.sentThrough).value(), null);
-        sendPiece(link, sync, snapshot);
+        sync.takesSnapshot = true;
+        link.feed.startAfter(lastIn(snapshot));
+        link.send(PacketType.SNAP, label(link, link.feed.sent()).value(), null);
+        link.feed.sendSnapshot(snapshot);
+        link.feed.whenSent(() -> finish(link, sync, "SNAP"));
     }
 
     /** ZAB-R8, ZAB-D18: a snapshot contains exactly the transactions up to this zxid. */
@@ -306,110 +291,20 @@ final class LeaderSynchronization {
         return takesLabel && start.isAfter(snapshotZxid) ? start : snapshotZxid;
     }
 
-    private void sendPiece(LearnerLink link, LearnerState.Synchronizing sync, FrozenTree snapshot) {
-        SnapshotPiece piece = snapshot.next(history.config().pieceBytes());
-        if (piece == null) {
-            throw new IllegalStateException("read past the end of a snapshot");
-        }
-        out.emit(new Effect.SendSnapshotPiece(link.id, piece));
-        if (piece instanceof SnapshotPiece.End) {
-            sync.snapshot = null;
-            snapshot.close();
-            finishFromMemory(link, sync, "SNAP");
-        }
-    }
 
     // --- NEWLEADER and UPTODATE ----------------------------------------------------------------------------------
 
-    /** Sends the entries that arrived during the snapshot or log transfer, provided that they are still in memory. */
-    private void finishFromMemory(LearnerLink link, LearnerState.Synchronizing sync, String how) {
-        if (!divertIfLost(link, sync)) {
-            sync.backlog = new LearnerState.Backlog(
-                    history.between(sync.sentThrough, upTo()).iterator(), how);
-            sendBatch(link, sync, sync.backlog);
-        }
-    }
 
-    /**
-     * Sends a part of the backlog, which can be as large as the tree. The commits that arrive meanwhile follow the last part at once, so
-     * that the synchronization ends at any write rate.
-     */
-    private void sendBatch(LearnerLink link, LearnerState.Synchronizing sync, LearnerState.Backlog backlog) {
-        List<LogEntry> batch = new ArrayList<>();
-        for (long bytes = 0;
-                backlog.entries().hasNext() && (bytes < history.config().pieceBytes() || !isEstablished); ) {
-            LogEntry entry = backlog.entries().next();
-            batch.add(entry);
-            bytes += PROPOSAL_BYTES + entry.payload().length();
-            sync.sentThrough = entry.zxid();
-        }
-        sendCommitted(link, batch);
-        if (backlog.entries().hasNext()) {
-            out.emit(new Effect.AwaitWritable(link.id));
-        } else if (!divertIfLost(link, sync)) {
-            sync.backlog = null;
-            Zxid upTo = upTo();
-            finish(link, history.between(sync.sentThrough, upTo), upTo, backlog.method());
-        }
-    }
 
-    /** Checks the snapshots and backlogs that are being sent. They keep overwritten data and evicted commits in memory. */
-    void dropOvertaken() {
-        if (history.recentCommits().isPinned()) {
-            for (LearnerLink link : links.copy()) {
-                if (link.state() instanceof LearnerState.Synchronizing sync
-                        && (sync.snapshot != null || sync.backlog != null)) {
-                    divertIfLost(link, sync);
-                }
-            }
-        }
-    }
 
-    /** Returns whether the learner cannot continue from memory. It then continues from the log after any snapshot, or is disconnected. */
-    private boolean divertIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
-        boolean retainsTooMuch = sync.snapshot != null && history.buffers().isExceededBy(sync.snapshot);
-        if (!hasLost(sync) && !retainsTooMuch) {
-            return false;
-        }
-        if (retainsTooMuch || !canContinueFromLog(link, sync)) {
-            restart(link, "this server's heap", "-Xmx");
-        } else if (sync.snapshot == null) {
-            // The range includes what is still in memory, because the next commits will evict that.
-            sync.backlog = null;
-            beginLogPart(link, sync, upTo(), true);
-        }
-        return true;
-    }
 
-    /** Disconnects a learner because the writes during its synchronization exceed {@code limit}, which {@code setting} raises. */
-    void restart(LearnerLink link, String limit, String setting) {
-        warn("Restarting the synchronization of " + link.who() + ": the writes since its start do not fit into " + limit
-                + ". If this repeats, check that server's disk and network, or raise " + setting + " here");
-        links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
-    }
 
-    /**
-     * ZAB-R38. After NEWLEADER, the learner must log commits as they arrive, which it cannot do past a reconfiguration. No write waits for
-     * a tool, so a tool might never catch up.
-     */
-    private boolean canContinueFromLog(LearnerLink link, LearnerState.Synchronizing sync) {
-        Zxid configured = new Zxid(membership.committed().version());
-        boolean missesReconfiguration = configured.counter() > 0 && configured.isAfter(sync.sentThrough);
-        return history.config().readsLog()
-                && !link.isTool(membership)
-                && (sync.newLeader == null || (link.has(Capabilities.SLOWS_DOWN) && !missesReconfiguration));
-    }
 
-    /** Whether entries that the learner still needs were evicted from memory, which would leave a gap (ZAB-R10, ZAB-D8). */
-    private boolean hasLost(LearnerState.Synchronizing sync) {
-        return sync.isOvertakenBy(history.recentCommits());
-    }
 
-    /** Sends the {@code rest} of the history, followed by NEWLEADER. */
-    private void finish(LearnerLink link, List<LogEntry> rest, Zxid upTo, String how) {
-        sendCommitted(link, rest);
-        LearnerState.Synchronizing sync = (LearnerState.Synchronizing) link.state();
-        sync.sentThrough = upTo;
+    /** Sends the rest of the history, followed by NEWLEADER. */
+    private void finish(LearnerLink link, LearnerState.Synchronizing sync, String how) {
+        Zxid upTo = upTo();
+        sendPass(link, sync, upTo);
         sync.newLeader = Zxid.of(epoch, 0);
         boolean isConfigurationNew = membership.lastSeen().version() == sync.newLeader.value();
         if (isEstablished || isConfigurationNew) {
@@ -421,12 +316,14 @@ final class LeaderSynchronization {
         out.trace(new TraceEvent.LearnerSynced(link.sid, how, upTo));
     }
 
-    /** Sends a PROPOSAL and a COMMIT for each entry, so that the learner logs it before acknowledging NEWLEADER. */
-    private void sendCommitted(LearnerLink link, List<LogEntry> entries) {
-        for (LogEntry entry : entries) {
-            link.send(Proposal.packet(entry));
-            link.send(Proposal.commit(entry.zxid()));
-        }
+    private void sendPass(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo) {
+        sync.pass = new LearnerState.Pass(upTo, zab.now().nanos(), history.appliedBytes(), link.feed.sentBytes());
+        link.feed.sendHistory(upTo, LeaderSynchronization::committedPackets);
+    }
+
+    /** A PROPOSAL and a COMMIT, so that the learner logs the entry before it acknowledges NEWLEADER. */
+    private static List<QuorumPacket> committedPackets(LogEntry entry) {
+        return List.of(Proposal.packet(entry), Proposal.commit(entry.zxid()));
     }
 
     private Zxid upTo() {
@@ -447,45 +344,49 @@ final class LeaderSynchronization {
     /**
      * Completes the synchronization of a learner that acknowledged NEWLEADER.
      *
-     * @return the learner's new state; null if it must first catch up from the log, or was disconnected
+     * @return the learner's new state; null if it must first catch up
      */
     @Nullable
     ActiveLearner end(LearnerLink link, DeferredCommits deferred) {
         LearnerState.Synchronizing sync = (LearnerState.Synchronizing) link.state();
-        if (divertIfLost(link, sync)) {
+        if (mustCatchUp(link, Objects.requireNonNull(sync.pass))) {
+            sendPass(link, sync, upTo());
+            link.feed.whenSent(() -> links.caughtUp(link));
             return null;
         }
         link.send(PacketType.UPTODATE, -1, null);
-        sendHeldBack(link, sync, deferred);
+        sendHeldBack(link, deferred);
         release(link);
         return links.activate(link);
     }
 
+    /**
+     * Whether the learner is too far behind to serve clients (ZAB-R38). It must then log commits before UPTODATE, which ZooKeeper cannot
+     * do, and no learner can do past a reconfiguration.
+     */
+    private boolean mustCatchUp(LearnerLink link, LearnerState.Pass last) {
+        Zxid configured = new Zxid(membership.committed().version());
+        boolean missesReconfiguration = configured.counter() > 0 && configured.isAfter(last.through());
+        return link.has(Capabilities.SLOWS_DOWN)
+                && !missesReconfiguration
+                && upTo().isAfter(last.through())
+                && history.appliedBytes() - last.appliedBytes() > link.feed.windowBytes()
+                && zab.now().millisSince(last.startNanos()) > zab.limits().tickMillis() / 2;
+    }
+
     /** ZAB-R6: proposals and commits that were withheld since NEWLEADER follow UPTODATE, in order. */
-    private void sendHeldBack(LearnerLink link, LearnerState.Synchronizing sync, DeferredCommits deferred) {
-        for (LogEntry entry : history.between(sync.sentThrough, history.lastCommitted())) {
-            if (link.isObserver) {
-                link.send(deferred.inform(entry));
-            } else {
-                link.send(Proposal.packet(entry));
-                link.send(deferred.commit(entry));
-            }
-        }
+    private void sendHeldBack(LearnerLink link, DeferredCommits deferred) {
+        link.feed.sendHistory(history.lastCommitted(),
+                entry -> link.isObserver ? List.of(deferred.inform(entry)) : List.of(Proposal.packet(entry), deferred.commit(entry)));
         if (!link.isObserver) {
             history.pending().forEach(outstanding -> link.send(Proposal.packet(outstanding.entry())));
         }
     }
 
-    /** Releases the resources of a synchronization that has completed or lost its connection. */
+    /** Releases the commits that were pinned for a synchronization that has completed or lost its connection. */
     void release(LearnerLink link) {
-        if (link.state() instanceof LearnerState.Synchronizing sync) {
+        if (link.state() instanceof LearnerState.Synchronizing) {
             history.recentCommits().unpin();
-            if (sync.logPart != null) {
-                out.emit(new Effect.EndLogRead(link.id.value()));
-            }
-            if (sync.snapshot != null) {
-                sync.snapshot.close();
-            }
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LearnerLink {
     final LinkId id;
     final String address;
+    final LearnerFeed feed;
     private final PacketSender packets;
     private LearnerState state = LearnerState.Greeting.CONNECTED;
     long lastHeardNanos;
@@ -43,11 +47,16 @@ final class LearnerLink {
 
     /** The learner's acceptedEpoch when it connected. */
     long acceptedEpoch;
+    /** The largest tree that the learner can hold, as it last reported. */
+    long treeLimitBytes = MemoryBudget.NO_LIMIT;
+    /** The last ping round before the learner connected; Long.MAX_VALUE until the next one starts. */
+    long roundBefore = Long.MAX_VALUE;
 
-    LearnerLink(LinkId id, String address, PacketSender packets, Now now) {
+    LearnerLink(LinkId id, String address, PacketSender packets, History history, EffectSink out, Now now) {
         this.id = id;
         this.address = address;
         this.packets = packets;
+this.feed = new LearnerFeed(this, history, out);
         this.lastHeardNanos = now.nanos();
     }
 
@@ -164,21 +173,18 @@ final class LearnerLink {
 
     /** Echoes a KEEPALIVE, unless it would end up inside a snapshot or the heartbeats have taken over. */
     void echo(QuorumPacket keepAlive) {
-        if (!isNew() && !isInSnapshot() && !isActive()) {
-            send(keepAlive);
+        if (!isNew() && !isActive()) {
+feed.sendAhead(keepAlive);
         }
     }
 
-    private boolean isInSnapshot() {
-        return state instanceof LearnerState.Synchronizing sync && sync.snapshot != null;
-    }
 
     void send(QuorumPacket packet) {
-        packets.send(id, packet);
+        feed.send(packet);
     }
 
     void send(int type, long zxid, @Nullable Bytes data) {
-        packets.send(id, type, zxid, data);
+        send(new QuorumPacket(type, zxid, data, null));
     }
 
     /** Sends LEADERINFO with only those capabilities that the learner also announced. */
@@ -192,7 +198,8 @@ final class LearnerLink {
         send(PacketType.LEADERINFO, Zxid.of(epoch, 0).value(), info.encode());
     }
 
+    /** Sends NEWLEADER once this server's currentEpoch and history are durable. */
     void sendNewLeader(long epoch, @Nullable Bytes configuration) {
-        packets.sendNewLeader(id, epoch, configuration);
+        packets.whenStored(() -> send(PacketType.NEWLEADER, Zxid.of(epoch, 0).value(), configuration));
     }
 }

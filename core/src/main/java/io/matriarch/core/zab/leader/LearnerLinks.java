@@ -1,6 +1,6 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
@@ -33,6 +33,7 @@ final class LearnerLinks {
     private final Limits limits;
     private final StepClock clock;
     private final PacketSender packets;
+    private final History history;
     private final EffectSink out;
     private final DuplicateLearners namesakes;
     private Handler server;
@@ -49,8 +50,8 @@ final class LearnerLinks {
         /** Handles ACKEPOCH. {@code epoch} is the learner's currentEpoch, or {@link AckEpoch#DO_NOT_COUNT}. */
         void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int epoch);
 
-        /** Handles TREELIMIT. Also called, with no limit, for a learner that lacks that capability. */
-        void treeLimitReported(TreeLimit limit);
+        /** Called after a learner has reported its tree limit. */
+        default void treeLimitReported() {}
 
         /** Handles the ACK of NEWLEADER. */
         void acknowledgedNewLeader(LearnerLink link);
@@ -68,13 +69,13 @@ final class LearnerLinks {
             Membership membership,
             Limits limits,
             StepClock clock,
-            PacketSender packets,
-            EffectSink out,
+            PacketSender packets, History history, EffectSink out,
             Handler server) {
         this.membership = membership;
         this.limits = limits;
         this.clock = clock;
         this.packets = packets;
+this.history = history;
         this.out = out;
         this.namesakes = new DuplicateLearners(limits, this, clock.now());
         this.server = server;
@@ -165,7 +166,7 @@ final class LearnerLinks {
             packets.close(id, "more than " + MAX_LINKS + " learners");
             return;
         }
-        links.put(id, new LearnerLink(id, address, packets, clock.now()));
+        links.put(id, new LearnerLink(id, address, packets, history, out, clock.now()));
     }
 
     /** Handles a connection that failed or was closed by the learner. */
@@ -241,6 +242,7 @@ final class LearnerLinks {
     }
 
     private void gone(LearnerLink link, String reason) {
+link.feed.close();
         findActive();
         out.trace(new TraceEvent.LinkClosed(link.id, link.who(), reason));
         String warning = namesakes.ended(link, clock.now());
@@ -303,26 +305,21 @@ final class LearnerLinks {
         }
     }
 
-    Limits limits() {
-        return limits;
-    }
 
-    Now now() {
-        return clock.now();
-    }
 
     private void dispatch(LearnerLink link, QuorumPacket packet) {
         LearnerState state = link.state();
         if (state == LearnerState.Greeting.CONNECTED) {
             server.greeted(link, packet);
         } else if (packet.type() == PacketType.TREELIMIT && link.has(Capabilities.LIMITS_TREE)) {
-            server.treeLimitReported(TreeLimit.decode(packet.data()));
+            TreeLimit limit = TreeLimit.decode(packet.data());
+            if (limit.sid().equals(link.sid)) {
+                link.treeLimitBytes = limit.limitBytes();
+                server.treeLimitReported();
+            }
         } else if (state == LearnerState.Greeting.AWAITING_ACKEPOCH) {
             require(PacketType.ACKEPOCH, packet);
             int epoch = AckEpoch.decode(packet.data()).epoch();
-            if (!link.has(Capabilities.LIMITS_TREE)) {
-                server.treeLimitReported(new TreeLimit(link.sid, MemoryBudget.NO_LIMIT));
-            }
             server.promised(link, link.becomeAwaitingHistory(new Zxid(packet.zxid()), clock.now()), epoch);
         } else if (state instanceof LearnerState.Synchronizing sync && sync.newLeader != null) {
             newLeaderAck(link, sync, packet);
@@ -341,7 +338,6 @@ final class LearnerLinks {
         boolean isOfNewLeader = new Zxid(packet.zxid()).equals(sync.newLeader);
         if (isOfNewLeader) { // ZAB-R5: an older ZooKeeper follower acknowledges proposals first
             sync.isAcked = true;
-            sync.progressNanos = clock.now().nanos();
             server.acknowledgedNewLeader(link);
         }
     }

@@ -1,10 +1,6 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.port.LogEntry;
-import io.matriarch.core.tree.FrozenTree;
-import io.matriarch.core.zab.log.RecentCommits;
 import io.matriarch.wire.Zxid;
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,71 +29,33 @@ sealed interface LearnerState
     /** The learner is being sent what it lacks, followed by NEWLEADER. Transactions committed meanwhile stay pinned in memory. */
     final class Synchronizing implements LearnerState {
         final long heardNanos;
-        /** When the connection last took a part of the history, or the learner acknowledged NEWLEADER. */
-        long progressNanos;
-        /** Whether the learner is sent a snapshot instead of a DIFF. */
-        boolean takesSnapshot;
         /** The value of {@code History.appliedBytes()} when the synchronization started. */
         final long appliedBytesBefore;
-        /** The last zxid that the learner has, or will have once it has read everything sent so far. */
-        Zxid sentThrough;
-        /** The part of the log that is being read from disk for the learner; null if there is none. */
+        /** Whether the learner is sent a snapshot instead of a DIFF. */
+        boolean takesSnapshot;
+        /** The latest pass; null while the snapshot is sent or the log is searched. */
         @Nullable
-        LogPart logPart;
-        /** The snapshot that is being sent; null if there is none. */
-        @Nullable
-        FrozenTree snapshot;
-        /** The commits that are being sent in batches after the snapshot or the log; null if there are none. */
-        @Nullable
-        Backlog backlog;
+        Pass pass;
         /** The zxid of NEWLEADER; null until it is sent. */
         @Nullable
         Zxid newLeader;
 
         boolean isAcked;
 
-        /** The estimated heap that the entries from the log take at a learner that keeps them until NEWLEADER. */
-        long sentHeapBytes;
-
         Synchronizing(AwaitingHistory before, boolean takesSnapshot, long appliedBytesBefore) {
             this.heardNanos = before.heardNanos;
-            this.progressNanos = before.heardNanos;
-            this.sentThrough = before.logEnd;
             this.takesSnapshot = takesSnapshot;
             this.appliedBytesBefore = appliedBytesBefore;
-        }
-
-        /** Whether {@code window} has evicted a commit that the learner still needs. */
-        boolean isOvertakenBy(RecentCommits window) {
-            return window.base().isAfter(sentThrough);
         }
     }
 
     /**
-     * The commits that accumulated during a transfer.
+     * The transfer of all commits that a synchronizing learner lacked at one moment.
      *
-     * @param method the kind of that transfer, for the log
+     * @param appliedBytes {@code History.appliedBytes()} at that moment
+     * @param sentBytes {@link LearnerFeed#sentBytes} at that moment
      */
-    record Backlog(Iterator<LogEntry> entries, String method) {}
+    record Pass(Zxid through, long startNanos, long appliedBytes, long sentBytes) {}
 
-    /** A read of the log up to {@code upTo}. Once DIFF has been sent, the synchronization cannot fall back to SNAP. */
-    final class LogPart {
-        final Zxid upTo;
-        /** Whether this read continues an overtaken synchronization (ZAB-R38). */
-        final boolean isContinuation;
-        /** The value of {@code History.appendedHeapBytes()} from which writes count toward {@link ReplicationPressure}. */
-        long pressureFromBytes;
 
-        /** Whether the learner has its base, from DIFF or from an earlier part of the synchronization. */
-        boolean isDiffSent;
-
-        boolean isReading;
-
-        LogPart(Zxid upTo, long pressureFromBytes, boolean isContinuation) {
-            this.upTo = upTo;
-            this.pressureFromBytes = pressureFromBytes;
-            this.isContinuation = isContinuation;
-            this.isDiffSent = isContinuation;
-        }
-    }
 }

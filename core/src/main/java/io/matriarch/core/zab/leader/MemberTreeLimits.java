@@ -1,25 +1,71 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.TreeLimit;
-
-/** Applies the tree limits that learners report to their leader. A server that is not a member cannot block writes. */
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.MemoryBudget;
+/** Applies the tree limits that learners report. The limit is what a quorum can hold, and a smaller learner stays out (ZAB-R39). */
 final class MemberTreeLimits {
-    private MemberTreeLimits() {}
+    private final ZabContext zab;
+    private final LearnerLinks links;
 
-    static void record(ZabContext zab, TreeLimit limit) {
-        zab.history().memory().reported(limit.sid(), limit.limitBytes());
-        apply(zab);
+    MemberTreeLimits(ZabContext zab, LearnerLinks links) {
+        this.zab = zab;
+        this.links = links;
     }
 
-    /** Call when the members may have changed. */
-    static void apply(ZabContext zab) {
-        Membership members = zab.membership();
-        zab.history()
-                .memory()
-                .applyMembers(sid -> !sid.equals(zab.self())
-                        && (members.committed().member(sid) != null
-                                || members.lastSeen().member(sid) != null));
+    /** Sets the highest limit for which this leader and its up-to-date followers have a quorum. */
+    void apply() {
+        LearnerLink limiting = null;
+        if (!isQuorumFor(MemoryBudget.NO_LIMIT)) {
+            for (ActiveLearner learner : links.active()) {
+                long limitBytes = learner.link.treeLimitBytes;
+                if (!learner.link.isObserver && (limiting == null || limitBytes > limiting.treeLimitBytes) && isQuorumFor(limitBytes)) {
+                    limiting = learner.link;
+                }
+            }
+        }
+        if (limiting == null) {
+            zab.history().memory().applyOwn();
+        } else {
+            zab.history().memory().applyQuorum(limiting.sid, limiting.treeLimitBytes);
+        }
+    }
+
+    private boolean isQuorumFor(long treeBytes) {
+        return links.isQuorumWith(follower -> follower.link.treeLimitBytes >= treeBytes);
+    }
+
+    /**
+     * Whether the tree would take the buffers that the learner needs to run. A learner that is as large as this server always fits, even
+     * if the tree was loaded above the limit.
+     */
+    boolean isTooSmall(LearnerLink link) {
+        return exceeds(zab.history().tree().heapBytes(), link)
+                && exceeds(zab.history().memory().ledger().treeLimitBytes(), link);
+    }
+
+    private static boolean exceeds(long bytes, LearnerLink link) {
+        return bytes - link.treeLimitBytes > link.treeLimitBytes / 8;
+    }
+
+    /** A voter that the quorum needs is tried in any case. */
+    boolean mustStayOut(LearnerLink link) {
+        return isTooSmall(link) && (link.isObserver || links.isQuorumWith(follower -> !isTooSmall(follower.link)));
+    }
+
+    /** Disconnects the learners that the tree has outgrown. Called after each commit. */
+    void committed() {
+        if (links.hasAny(this::isTooSmall)) {
+            links.dropAllBut(link -> !link.isPinged() || !mustStayOut(link), "its heap is too small for the tree");
+        }
+    }
+
+    /** Logs why the learner has to wait, and sends it the size of the tree for its own log. */
+    void reportTooSmall(LearnerLink link) {
+        long treeBytes = zab.history().tree().heapBytes();
+        link.send(new TreeLimit(zab.self(), treeBytes).packet());
+        zab.report(Overload.LEARNER_TOO_SMALL, link.sid.value(), () -> MemoryLimits.describeTooSmall(link.who(), treeBytes, link.treeLimitBytes));
     }
 }

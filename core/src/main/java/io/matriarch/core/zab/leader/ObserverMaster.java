@@ -21,7 +21,6 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
 import io.matriarch.wire.quorum.SessionTouch;
-import io.matriarch.wire.quorum.TreeLimit;
 import io.matriarch.wire.text.Hex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +43,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     private final LearnerLinks links;
     private final LeaderSynchronization synchronization;
     private final SessionRoutes routes;
+private final ReplicationLag lag;
+private final MemberTreeLimits treeLimits;
     private final Map<Long, Integer> touched = new LinkedHashMap<>();
 
     /** Serves observers in {@code epoch}, which this follower has entered. */
@@ -53,10 +54,12 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
         this.epoch = epoch;
         this.forwarding = forwarding;
         this.routes = new SessionRoutes(zab.history());
-        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.out(), this);
+        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
         this.synchronization =
-                new LeaderSynchronization(zab.history(), zab.membership(), zab.observers(), zab.out(), links);
-        synchronization.enter(epoch);
+                new LeaderSynchronization(zab, links);
+        this.lag = new ReplicationLag(zab, links);
+this.treeLimits = new MemberTreeLimits(zab, links);
+synchronization.enter(epoch);
         synchronization.established();
         zab.out().emit(new Effect.ListenForObservers());
     }
@@ -81,7 +84,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     public void linkWritable(LinkId id) {
         LearnerLink link = links.heard(id);
         if (link != null) {
-            synchronization.linkWritable(link);
+            link.feed.linkWritable();
         }
     }
 
@@ -145,10 +148,6 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
         }
     }
 
-    @Override
-    public void treeLimitReported(TreeLimit limit) {
-        forwarding.relayTreeLimit(limit);
-    }
 
     @Override
     public void acknowledgedNewLeader(LearnerLink link) {
@@ -187,16 +186,16 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
 
     /** Called after the entries passed to {@link #inform} have been applied. */
     public void committed() {
-        synchronization.dropOvertaken();
+        lag.committed();
+treeLimits.committed();
         for (LearnerLink link : links.copy()) {
-            if (link.state() instanceof LearnerState.AwaitingHistory learner) {
-                beginIfReached(link, learner);
-            }
-            if (link.state() instanceof LearnerState.Synchronizing sync) {
+            if (link.state() instanceof LearnerState.AwaitingHistory learner && !treeLimits.isTooSmall(link)) {
+beginIfReached(link, learner);
+}
+if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    synchronization.restart(
-                            link, zab.observers().heldBackBytes() + " bytes", "observerMaster.sizeLimit");
+                    lag.drop(link, "the writes during its synchronization exceed observerMaster.sizeLimit=" + zab.observers().heldBackBytes());
                 }
             }
         }
@@ -311,7 +310,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
 
     @Override
     public void ping() {
-        links.ping(zab.history().lastLogged());
+        lag.check();
+links.ping(zab.history().lastLogged());
     }
 
     public void timePassed(Now now) {

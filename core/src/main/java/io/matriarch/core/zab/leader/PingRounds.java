@@ -39,6 +39,7 @@ public final class PingRounds {
         isNextWanted = false;
         overlapNanos = clock.now().plusMillis(OVERLAP_MILLIS);
         for (LearnerLink link : links.all()) {
+link.roundBefore = Math.min(link.roundBefore, started - 1);
             if (link.state() instanceof ActiveLearner learner) {
                 heartbeats.roundBegun(learner, started);
             }
@@ -95,12 +96,11 @@ public final class PingRounds {
         return started + 1;
     }
 
-    /** The highest round that every learner has answered; 0 while any learner is not yet up to date. */
+    /** The highest round that every learner has answered, or that preceded its synchronization. */
     long answeredByAll() {
-        if (links.active().size() < links.all().size()) {
-            return 0;
-        }
-        return links.active().stream().mapToLong(learner -> learner.echoedRound).reduce(started, Math::min);
+        return links.all().stream()
+                .mapToLong(link -> link.state() instanceof ActiveLearner learner ? learner.echoedRound : link.roundBefore)
+                .reduce(started, Math::min);
     }
 
     private void complete() {

@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -286,7 +285,7 @@ public final class Learner implements ZabRole {
     }
 
     @Override
-    public void snapshotPressure(Pressure pressure) {
+    public void setSnapshotBehind(boolean isBehind) {
         if (!isServing()) {
             return;
         }
@@ -294,9 +293,9 @@ public final class Learner implements ZabRole {
             reports.reportTreeLimit();
         }
         if (synchronization.leaderSupports(Capabilities.SLOWS_DOWN)) {
-            reports.report(pressure);
+            reports.report(isBehind);
         } else {
-            isSnapshotBehind = pressure != Pressure.NONE;
+            isSnapshotBehind = isBehind;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.learner;
 
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
@@ -254,12 +256,18 @@ final class LearnerSynchronization {
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
             case PacketType.NEWLEADER -> newLeader(packet);
+case PacketType.TREELIMIT -> reportTooSmall(TreeLimit.decode(packet.data()).limitBytes());
             default -> {} // Compat: other packets, notably PING, are ignored here (ZAB-3)
         }
         if (phase == Phase.SYNCHRONIZATION && !exit.isDue() && !buffer.compact()) {
             history.distrust();
             exit.because("the transactions after TRUNC do not fit into the heap; a snapshot is needed");
         }
+    }
+
+    private void reportTooSmall(long treeBytes) {
+        zab.report(Overload.LEARNER_TOO_SMALL, zab.self().value(),
+                () -> MemoryLimits.describeTooSmall("this server", treeBytes, history.memory().ledger().treeLimitBytes()));
     }
 
     private void newLeader(QuorumPacket packet) {

@@ -1,14 +1,13 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.TreeLimit;
 
-/** Reports changes of a serving learner's tree limit, and the memory pressure of its snapshot, to the leader. */
+/** Reports changes of a serving learner's tree limit, and whether its snapshot is behind, to the leader. */
 final class MemoryReports {
-    /** The leader ignores a SLOWDOWN that is not repeated. */
+    /** A leader of an earlier release ignores a SLOWDOWN that is not repeated. */
     private static final int REPEAT_MILLIS = 250;
     /** A change of the tree limit is reported when it exceeds the limit divided by this number. */
     private static final int LIMIT_STEPS = 256;
@@ -16,7 +15,7 @@ final class MemoryReports {
     private final ZabContext zab;
     private final LinkId link;
     private long limitBytes;
-    private Pressure pressure = Pressure.NONE;
+    private boolean wasBehind;
     private long repeatNanos;
 
     MemoryReports(ZabContext zab, LinkId link) {
@@ -33,11 +32,11 @@ final class MemoryReports {
         }
     }
 
-    void report(Pressure current) {
-        if (current != pressure || (current != Pressure.NONE && zab.now().isAtOrAfter(repeatNanos))) {
-            pressure = current;
+    void report(boolean isBehind) {
+        if (isBehind != wasBehind || (isBehind && zab.now().isAtOrAfter(repeatNanos))) {
+            wasBehind = isBehind;
             repeatNanos = zab.now().plusMillis(REPEAT_MILLIS);
-            zab.packets().send(link, PacketType.SLOWDOWN, current.level, null);
+            zab.packets().send(link, PacketType.SLOWDOWN, isBehind ? 1 : 0, null);
         }
     }
 }

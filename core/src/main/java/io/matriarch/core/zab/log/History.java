@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.log;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.ReplicationMemory;
@@ -55,7 +57,6 @@ public final class History {
 
     private boolean hasLogCostQuorum;
 
-    private long appendedHeapBytes;
     private @Nullable Damage damage;
 
     /** Whether a quorum has rejected this server's tree. */
@@ -138,10 +139,6 @@ public final class History {
         return database.replication();
     }
 
-    /** The total {@link ReplicationMemory#bytesOf} of all entries that this process has appended. */
-    public long appendedHeapBytes() {
-        return appendedHeapBytes;
-    }
 
     public EnsembleIdentity identity() {
         return identity;
@@ -226,9 +223,7 @@ public final class History {
         if (!isDiskBehind) {
             gate.append(proposal.entry(), digestAlarm.verified());
         }
-        long heapBytes = ReplicationMemory.bytesOf(proposal.entry());
-        buffers().admit(heapBytes);
-        appendedHeapBytes += heapBytes;
+        buffers().admit(ReplicationMemory.bytesOf(proposal.entry()));
         pending.addLast(proposal);
         lastLogged = proposal.zxid();
     }
@@ -474,13 +469,31 @@ public final class History {
 
     /** The committed and pending entries in the range ({@code after}, {@code upTo}], oldest first. */
     public List<LogEntry> between(Zxid after, Zxid upTo) {
-        List<LogEntry> result = recentCommits.between(after, upTo);
-        for (Proposal p : pending) {
-            if (p.zxid().isAfter(after) && !p.zxid().isAfter(upTo)) {
-                result.add(p.entry());
+        List<LogEntry> result = new ArrayList<>();
+        visitAfter(after, entry -> !entry.zxid().isAfter(upTo) && result.add(entry));
+        return result;
+    }
+
+    /** The first committed and pending entries after {@code zxid}, with about {@code maxBytes} together. */
+    public List<LogEntry> batchAfter(Zxid zxid, long maxBytes) {
+        List<LogEntry> batch = new ArrayList<>();
+        long[] bytes = {0};
+        visitAfter(zxid, entry -> {
+            batch.add(entry);
+            bytes[0] += entry.payload().length();
+            return bytes[0] < maxBytes;
+        });
+        return batch;
+    }
+
+    private void visitAfter(Zxid zxid, Predicate<LogEntry> visitor) {
+        if (recentCommits.visitAfter(zxid, visitor)) {
+            for (Proposal proposal : pending) {
+                if (proposal.zxid().isAfter(zxid) && !visitor.test(proposal.entry())) {
+                    return;
+                }
             }
         }
-        return result;
     }
 
     /**

@@ -1,14 +1,12 @@
 package io.matriarch.core.zab.log;
 
+import java.util.function.Predicate;
+import java.util.Objects;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.wire.Zxid;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A contiguous in-memory window of the most recent committed entries, used to synchronize a briefly absent learner with DIFF.
  *
  * <p>{@link #base()} is the zxid that precedes the first entry. The window is limited by entry count and to {@value #MAX_BYTES} bytes.
- * While a synchronization pins it, only its estimated heap use is limited.
+ * While a learner that is behind pins it, only its estimated heap use is limited.
  */
 public final class RecentCommits {
     static final long MAX_BYTES = DatabaseLoader.MAX_RECENT_BYTES;
@@ -28,7 +26,10 @@ public final class RecentCommits {
 
     private final int maxEntries;
     private final HeapLimit limit;
-    private final Deque<LogEntry> entries = new ArrayDeque<>();
+    /** Oldest first. The slots before {@link #first} are evicted. */
+    private final List<@Nullable LogEntry> entries = new ArrayList<>();
+
+    private int first;
     private Zxid base;
     private long sizeBytes;
     private long heapBytes;
@@ -58,7 +59,7 @@ public final class RecentCommits {
 
     /** Adds an entry, and may exceed the limits slightly until {@link #trim}. Removing old entries together saves cache misses. */
     void addInBatch(LogEntry entry) {
-        entries.addLast(entry);
+        entries.add(entry);
         sizeBytes += entry.payload().length();
         heapBytes += heapBytesOf(entry);
         if (heapBytes - trimmedHeapBytes > BATCH_BYTES) {
@@ -71,9 +72,6 @@ public final class RecentCommits {
         pins++;
     }
 
-    public boolean isPinned() {
-        return pins > 0;
-    }
 
     public void unpin() {
         pins--;
@@ -81,61 +79,67 @@ public final class RecentCommits {
     }
 
     boolean contains(Zxid zxid) {
-        Iterator<LogEntry> newestFirst = entries.descendingIterator();
-        while (newestFirst.hasNext()) {
-            int order = newestFirst.next().zxid().compareTo(zxid);
-            if (order <= 0) {
-                return order == 0;
-            }
-        }
-        return false;
+        return zxid.isAfter(base) && zxid.equals(floor(zxid));
     }
 
-    /** The entries in the range ({@code after}, {@code upTo}], oldest first. Searches backward, because most learners lack only a few. */
-    List<LogEntry> between(Zxid after, Zxid upTo) {
-        List<LogEntry> result = new ArrayList<>();
-        Iterator<LogEntry> newestFirst = entries.descendingIterator();
-        while (newestFirst.hasNext()) {
-            LogEntry entry = newestFirst.next();
-            if (!entry.zxid().isAfter(after)) {
-                break;
-            }
-            if (!entry.zxid().isAfter(upTo)) {
-                result.add(entry);
+    /** Passes the entries after {@code zxid} to {@code visitor}, oldest first, while it returns true. Returns whether it always did. */
+    boolean visitAfter(Zxid zxid, Predicate<LogEntry> visitor) {
+        for (int i = indexAfter(zxid); i < entries.size(); i++) {
+            if (!visitor.test(get(i))) {
+                return false;
             }
         }
-        Collections.reverse(result);
-        return result;
+        return true;
     }
 
     /** The highest known zxid at or below {@code zxid}, either an entry or the base; null if {@code zxid} is below the base. */
     @Nullable
     Zxid floor(Zxid zxid) {
-        Iterator<LogEntry> newestFirst = entries.descendingIterator();
-        while (newestFirst.hasNext()) {
-            Zxid candidate = newestFirst.next().zxid();
-            if (!candidate.isAfter(zxid)) {
-                return candidate;
-            }
+        int index = indexAfter(zxid);
+        if (index > first) {
+            return get(index - 1).zxid();
         }
         return base.isAfter(zxid) ? null : base;
+    }
+
+    private int indexAfter(Zxid zxid) {
+        int low = first;
+        int high = entries.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (get(middle).zxid().isAfter(zxid)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    private LogEntry get(int index) {
+        return Objects.requireNonNull(entries.get(index));
     }
 
     void trim() {
         Zxid removed = base;
         long limitBytes = limit.bytes(pins > 0);
         while (isOverfull(limitBytes)) {
-            LogEntry oldest = entries.removeFirst();
+            LogEntry oldest = get(first);
+entries.set(first++, null);
             sizeBytes -= oldest.payload().length();
             heapBytes -= heapBytesOf(oldest);
             removed = oldest.zxid();
+        }
+        if (first > entries.size() / 2) {
+            entries.subList(0, first).clear();
+            first = 0;
         }
         base = removed;
         trimmedHeapBytes = heapBytes;
     }
 
     private boolean isOverfull(long limitBytes) {
-        return heapBytes > limitBytes || (pins == 0 && (entries.size() > maxEntries || sizeBytes > MAX_BYTES));
+        return heapBytes > limitBytes || (pins == 0 && (entries.size() - first > maxEntries || sizeBytes > MAX_BYTES));
     }
 
     private static long heapBytesOf(LogEntry entry) {

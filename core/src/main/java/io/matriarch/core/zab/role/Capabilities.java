@@ -24,7 +24,7 @@ public final class Capabilities {
     /** Responds to fast heartbeats and uses the timeout that they carry. */
     public static final int HEARTBEATS = 8;
 
-    /** Sends TREELIMIT as a learner, and applies or forwards it as a leader or an observer master. */
+    /** Sends TREELIMIT as a learner, and applies it as a leader or an observer master. */
     public static final int LIMITS_TREE = 64;
 
     /** Exchanges ensemble IDs in discovery, and understands ENSEMBLEID (ZAB-20). */
@@ -33,7 +33,7 @@ public final class Capabilities {
     /** Sent only by a learner: its configuration files were reverted, so it may have been a voter without knowing it (ADR 7). */
     public static final int REVERTED = 0x0200;
 
-    /** Delays writes as a leader when a learner sends SLOWDOWN (ZAB-R36). Logs commits before UPTODATE as a learner (ZAB-R38). */
+    /** As a leader, pauses the feed of a learner that sends SLOWDOWN (ZAB-R36). Logs commits before UPTODATE as a learner (ZAB-R38). */
     public static final int SLOWS_DOWN = 0x0400;
 
     /** Echoes KEEPALIVE as a leader or an observer master, and may send it as a learner (ZAB-R31). */

@@ -14,7 +14,6 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
 import io.matriarch.wire.quorum.RevalidationResponse;
-import io.matriarch.wire.quorum.TreeLimit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -46,7 +45,6 @@ public final class Forwarding implements Upstream {
     private boolean isLeaderMatriarch;
     private boolean isLeaderOf34;
     private boolean hasExactDigests;
-    private boolean takesTreeLimits;
     private boolean acceptsKeeperWrites;
 
     private record Revalidating(long sessionId, Consumer<QuorumPacket> answer) {}
@@ -118,7 +116,6 @@ public final class Forwarding implements Upstream {
     public void setPeerCapabilities(int capabilities) {
         isLeaderMatriarch = (capabilities & Capabilities.CUMULATIVE) != 0;
         hasExactDigests = decider == null ? (capabilities & Capabilities.RELAYS_EXACT_DIGESTS) != 0 : isLeaderMatriarch;
-        takesTreeLimits = (capabilities & Capabilities.LIMITS_TREE) != 0;
         acceptsKeeperWrites = (capabilities & Capabilities.KEEPER) != 0;
     }
 
@@ -151,12 +148,6 @@ public final class Forwarding implements Upstream {
         packets.send(leader, request);
     }
 
-    /** Forwards an observer's tree limit if the leader has that capability. */
-    public void relayTreeLimit(TreeLimit limit) {
-        if (takesTreeLimits) {
-            packets.send(leader, limit.packet());
-        }
-    }
 
     /** Forwards an observer's sync unchanged. {@code answer} receives the leader's SYNC. */
     public void relaySync(QuorumPacket request, Consumer<QuorumPacket> answer) {

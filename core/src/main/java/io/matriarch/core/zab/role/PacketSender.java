@@ -5,7 +5,6 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +33,9 @@ public final class PacketSender {
         send(link, new QuorumPacket(type, zxid, data, null));
     }
 
-    /** Sends NEWLEADER once the sender's currentEpoch and history are durable. */
-    public void sendNewLeader(LinkId link, long epoch, @Nullable Bytes configuration) {
-        long zxid = Zxid.of(epoch, 0).value();
-        gate.promise(new Effect.SendPacket(link, new QuorumPacket(PacketType.NEWLEADER, zxid, configuration, null)));
+    /** Runs {@code send} once all writes issued so far are durable. */
+    public void whenStored(Runnable send) {
+        gate.whenStored(send);
     }
 
     /** Sends an ACK once all writes issued so far are durable. */

@@ -1,6 +1,7 @@
 package io.matriarch.core.zab.role;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
+import io.matriarch.wire.text.Sizes;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * (DISK-4).
  */
 public final class Snapshots {
-    /** Writers do not wait for a snapshot that has made no progress for this long. */
+    /** Transactions do not wait for a snapshot that has made no progress for this long. */
     private static final int STALL_MILLIS = 2_000;
 
     private final StepClock clock;
@@ -41,6 +42,7 @@ public final class Snapshots {
         final Zxid zxid;
         boolean isEndWritten;
         boolean isRequested;
+        boolean wasBehind;
         long progressNanos;
 
         Running(long id, DataTree tree) {
@@ -79,27 +81,37 @@ public final class Snapshots {
         isWanted = false;
     }
 
-    /** Abandons the running snapshot if it retains a replaced tree or too many old versions. Returns the pressure that remains. */
-    public Pressure limitMemory() {
+    /**
+     * Abandons the running snapshot if it retains a replaced tree or too many old versions. Returns whether transactions must wait for it.
+     */
+    public boolean limitMemory() {
         Running current = running;
         if (current == null) {
-            return Pressure.NONE;
+            return false;
         }
         if (current.tree == history.tree()) {
             if (!history.buffers().isExceededBy(current.view)) {
-                return clock.now().millisSince(current.progressNanos) > STALL_MILLIS
-                        ? Pressure.NONE
-                        : history.buffers().pressure(current.view);
+                return isBehind(current);
             }
             out.trace(new TraceEvent.Warning(
                     TraceEvent.Topic.STORAGE,
-                    "Abandoning the snapshot at " + current.zxid + ": it retains "
-                            + (current.view.retainedBytes() >> 10)
+                    "Abandoning the snapshot at " + current.zxid + ": it retains " + (current.view.retainedBytes() >> 10)
                             + " KB of overwritten data. Check the disk, or raise -Xmx."));
             isWanted |= current.isRequested;
         }
         abandon();
-        return Pressure.NONE;
+        return false;
+    }
+
+    private boolean isBehind(Running current) {
+        boolean isBehind = clock.now().millisSince(current.progressNanos) <= STALL_MILLIS && history.buffers().isBehind(current.view);
+        if (isBehind && !current.wasBehind) {
+            current.wasBehind = true;
+            history.memory().overload().add(Overload.SNAPSHOT_BEHIND, 0, clock.now().wallMillis(), out,
+                    () -> "Transactions on this server wait for its snapshot at " + current.zxid + ", which retains "
+                            + Sizes.memory(current.view.retainedBytes()) + " of overwritten data. Check the disk, or raise -Xmx.");
+        }
+        return isBehind;
     }
 
     /** Requests a snapshot. It starts once the server is serving and any running snapshot has finished. */

@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.role;
 
+import java.util.function.Supplier;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
@@ -73,6 +75,11 @@ public record ZabContext(
     /** The time of the current step. */
     public Now now() {
         return clock.now();
+    }
+
+    /** Counts and logs an overload that concerns the server {@code sid}. */
+    public void report(Overload cause, long sid, Supplier<String> text) {
+        history.memory().overload().add(cause, sid, now().wallMillis(), out, text);
     }
 
     /** The committed and the last seen configuration. */

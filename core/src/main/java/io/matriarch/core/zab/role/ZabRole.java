@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.role;
 
-import io.matriarch.core.database.ReplicationMemory.Pressure;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.wire.ServerId;
@@ -55,8 +54,8 @@ public interface ZabRole extends LinkOwner {
     /** Called when storage has written a piece of any snapshot. */
     default void snapshotPieceWritten(long snapshotId) {}
 
-    /** Receives the memory pressure of this server's own snapshot in each step. */
-    default void snapshotPressure(Pressure pressure) {}
+    /** Receives in each step whether this server must take no transactions until its own snapshot has advanced (ZAB-R36). */
+    default void setSnapshotBehind(boolean isBehind) {}
 
     /** Whether the host should stop reading from the leader for now. */
     default boolean isSaturated() {

@@ -1,0 +1,113 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.wire.Zxid;
+import io.matriarch.core.zab.role.ZabContext;
+import java.util.function.Supplier;
+import io.matriarch.wire.text.Sizes;
+import java.util.function.Predicate;
+import io.matriarch.core.database.Overload;
+import java.util.List;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.tree.FrozenTree;
+import java.util.ArrayList;
+/** Reports the servers that are behind, and disconnects the learners that cannot keep up. No write waits for a learner (ZAB-R36). */
+final class ReplicationLag {
+    /** The limit of the pings and responses that wait in one feed between its transactions. */
+    private static final int MAX_QUEUED = 20_000;
+
+    /** The end of the history at one check. */
+    private record Mark(long nanos, Zxid logged, Zxid committed) {}
+
+    private final ZabContext zab;
+    private final History history;
+    private final LearnerLinks links;
+    /** Oldest first. The first is the newest one that is older than syncLimit. */
+    private final List<Mark> marks = new ArrayList<>();
+
+    ReplicationLag(ZabContext zab, LearnerLinks links) {
+        this.zab = zab;
+        this.history = zab.history();
+        this.links = links;
+    }
+
+    /** Called every half tick. */
+    void check() {
+        marks.add(new Mark(zab.now().nanos(), history.lastLogged(), history.lastCommitted()));
+        while (marks.size() > 1 && zab.now().millisSince(marks.get(1).nanos) > zab.limits().syncMillis()) {
+            marks.remove(0);
+        }
+        for (LearnerLink link : links.copy()) {
+            if (link.feed.queued() > MAX_QUEUED) {
+                drop(link, link.feed.queued() + " packets wait for it");
+            } else if (link.state() instanceof ActiveLearner learner) {
+                check(learner);
+            } else if (link.state() instanceof LearnerState.Synchronizing sync && isLosing(link, sync)) {
+                drop(link, "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
+            }
+        }
+    }
+
+    /** A member that is far behind must not serve clients. A backup has none, and needs every transaction. */
+    private void check(ActiveLearner learner) {
+        LearnerLink link = learner.link;
+        Zxid position = link.isObserver ? link.feed.sent() : learner.ackedThrough;
+        long millis = millisSince(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
+        if (millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
+            drop(link, "it is " + millis + " ms behind, more than syncLimit");
+        } else if (millis >= zab.limits().tickMillis()) {
+            zab.report(Overload.LEARNER_BEHIND, link.sid.value(), () -> "Replication to " + describe(link) + " is at least "
+                    + millis + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
+        }
+    }
+
+    /** A new snapshot keeps a slow server close, so that it can join quickly once the quorum needs it. */
+    private boolean isLosing(LearnerLink link, LearnerState.Synchronizing sync) {
+        LearnerState.Pass pass = sync.pass;
+        if (pass == null || link.feed.queued() == 0 || link.isTool(zab.membership())
+                || !LeaderSynchronization.isSnapshotCheaper(history, lackingBytes(link, sync))) {
+            return false;
+        }
+        boolean isNeeded = !link.isObserver && !links.isQuorumWith(follower -> true);
+        boolean isSlower = history.appliedBytes() - pass.appliedBytes() > link.feed.sentBytes() - pass.sentBytes();
+        return isNeeded || (isSlower && zab.now().millisSince(pass.startNanos()) > zab.limits().syncMillis());
+    }
+
+    private long lackingBytes(LearnerLink link, LearnerState.Synchronizing sync) {
+        return history.appliedBytes() - sync.appliedBytesBefore - link.feed.sentBytes();
+    }
+
+    /** Disconnects the learners whose snapshots keep too much overwritten data in memory. Called after each commit. */
+    void committed() {
+        if (links.active().size() < links.all().size()) {
+            for (LearnerLink link : links.copy()) {
+                FrozenTree snapshot = link.feed.snapshot();
+                if (snapshot != null && history.buffers().isExceededBy(snapshot)) {
+                    drop(link, "its snapshot retains " + Sizes.memory(snapshot.retainedBytes())
+                            + " of overwritten data, more than -Xmx allows here");
+                }
+            }
+        }
+    }
+
+    /** Reports a proposal that was already uncommitted at the previous {@link #check}. {@code awaited} says who has not stored it. */
+    void reportSlowCommit(Supplier<String> awaited) {
+        long millis = millisSince(mark -> mark.logged.isAfter(history.lastCommitted()));
+        if (millis > 0 && history.pendingCount() > 0) {
+            zab.report(Overload.COMMIT_DELAYED, 0, () -> "Writes have waited at least " + millis + " ms for " + awaited.get() + ".");
+        }
+    }
+
+    private long millisSince(Predicate<Mark> first) {
+        return marks.stream().filter(first).findFirst().map(mark -> zab.now().millisSince(mark.nanos)).orElse(0L);
+    }
+
+    void drop(LearnerLink link, String reason) {
+        zab.report(Overload.LEARNER_DROPPED, link.sid.value(), () -> "Disconnecting " + describe(link) + ", the slowest peer: " + reason
+                + ". It rejoins when it can keep up. Check its CPU, disk and network.");
+        links.drop(link, "too slow: " + reason);
+    }
+
+    private static String describe(LearnerLink link) {
+        return link.who() + " at " + link.address;
+    }
+}

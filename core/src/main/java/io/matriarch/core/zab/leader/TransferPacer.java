@@ -1,0 +1,78 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.wire.Zxid;
+import io.matriarch.core.zab.role.ZabContext;
+import org.jspecify.annotations.Nullable;
+import java.util.Deque;
+import java.util.ArrayDeque;
+/**
+ * Lets client writes go before synchronizations if both compete for the leader's link, CPU or disk (ZAB-R36). It times one commit at a
+ * time. While commits take twice as long as usual, the pause between two parts of a transfer doubles, and otherwise it shrinks.
+ */
+final class TransferPacer {
+    /** The longest pause, in commit latencies. If commits are late even then, the transfer is not the cause. */
+    private static final int MAX_PAUSE_COMMITS = 4;
+    /** Averages change by the difference divided by this number. */
+    private static final int SMOOTHING = 8;
+
+    private final ZabContext zab;
+    private final LearnerLinks links;
+    private final Deque<LearnerLink> paused = new ArrayDeque<>();
+    /** The proposal that is being timed; null if there is none. */
+    private @Nullable Zxid timed;
+
+    private long proposedNanos;
+    private long usualNanos;
+    private long pauseNanos;
+    private long resumeNanos;
+
+    TransferPacer(ZabContext zab, LearnerLinks links) {
+        this.zab = zab;
+        this.links = links;
+    }
+
+    /** Continues the feed of {@code link}, after a pause if it is a transfer. */
+    void linkWritable(LearnerLink link) {
+        long halfTickNanos = zab.limits().tickMillis() * 500_000L;
+        boolean hasWrites = zab.now().nanos() - proposedNanos < halfTickNanos;
+        if (link.isActive() || pauseNanos == 0 || !hasWrites) {
+            link.feed.linkWritable();
+            return;
+        }
+        if (paused.isEmpty()) {
+            resumeNanos = zab.now().nanos() + Math.min(pauseNanos, halfTickNanos);
+        }
+        paused.add(link);
+    }
+
+    /** Called at the end of each step. */
+    void advance() {
+        if (timed != null && !timed.isAfter(zab.history().lastCommitted())) {
+            timed = null;
+            committedIn(zab.now().nanos() - proposedNanos);
+        }
+        if (timed == null && zab.history().pendingCount() > 0) {
+            timed = zab.history().lastLogged();
+            proposedNanos = zab.now().nanos();
+        }
+        while (!paused.isEmpty() && zab.now().isAtOrAfter(resumeNanos)) {
+            paused.remove().feed.linkWritable();
+        }
+    }
+
+    private void committedIn(long nanos) {
+        boolean hasTransfer = links.active().size() < links.all().size();
+        if (!hasTransfer || pauseNanos >= MAX_PAUSE_COMMITS * nanos / 2) {
+            usualNanos += (nanos - usualNanos) / SMOOTHING;
+        }
+        if (hasTransfer && nanos > 2 * usualNanos) {
+            pauseNanos = Math.min(MAX_PAUSE_COMMITS * nanos, Math.max(2 * pauseNanos, nanos / SMOOTHING));
+        } else {
+            pauseNanos = hasTransfer && pauseNanos > usualNanos / SMOOTHING ? pauseNanos - pauseNanos / SMOOTHING : 0;
+        }
+    }
+
+    long deadlineNanos() {
+        return paused.isEmpty() ? Long.MAX_VALUE : resumeNanos;
+    }
+}
