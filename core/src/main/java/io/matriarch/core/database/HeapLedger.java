@@ -33,6 +33,7 @@ public final class HeapLedger {
     private final LongSupplier treeBytes;
     private final Reservation watches;
     private final Reservation connections;
+private final OverloadLog overload = new OverloadLog();
     private HeapLayout layout = HeapLayout.STANDARD;
     private @Nullable Supplier<DataTree> tree;
     private long correctionBytes;
@@ -109,6 +110,16 @@ public final class HeapLedger {
                 + openOutputBytes
                 + hostOutputBytes
                 + bufferBytes / 8 * (8 - Buffer.OUTPUT.eighths);
+    }
+
+    /** The delays, rejections and disconnects that the limits have caused. */
+    public OverloadLog overload() {
+        return overload;
+    }
+
+    /** The part of {@link Buffer#OUTPUT} that other buffers may borrow while output uses {@code outputBytes}. */
+    public long spareBytes(long outputBytes) {
+        return Math.max(0, limitBytes(Buffer.OUTPUT) / 4 * 3 - outputBytes);
     }
 
     /** The reservation for watches and identities. */

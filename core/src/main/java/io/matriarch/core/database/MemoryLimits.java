@@ -20,7 +20,6 @@ public final class MemoryLimits {
 
     private final MemoryBudget budget;
     private final HeapLedger ledger;
-    private final OverloadLog overload = new OverloadLog();
 
     /** The limit of the smallest follower that the quorum needs. */
     private long memberLimitBytes = MemoryBudget.NO_LIMIT;
@@ -64,7 +63,7 @@ public final class MemoryLimits {
     }
 
     public OverloadLog overload() {
-        return overload;
+        return ledger.overload();
     }
 
 

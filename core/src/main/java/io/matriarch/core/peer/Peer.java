@@ -1,5 +1,6 @@
 package io.matriarch.core.peer;
 
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.election.Election;
@@ -204,6 +205,16 @@ public final class Peer {
     /** The limits of the host's storage and peer backlogs. */
     public ReplicationMemory buffers() {
         return history.buffers();
+    }
+
+    /** The {@link RequestSize#heapBytes} of the complete requests that the host may deliver without {@link Event.RequestArriving}. */
+    public long requestCreditBytes() {
+        return clientService.requestCreditBytes();
+    }
+
+    /** The heap use of the requests that are admitted and not answered. */
+    public long requestBytes() {
+        return clientService.requestBytes();
     }
 
     /** Whether the host should stop reading from the leader until a later step. */

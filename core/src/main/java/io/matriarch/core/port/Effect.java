@@ -190,6 +190,22 @@ public sealed interface Effect {
         }
     }
 
+    /** Lets the host read the request of {@link Event.RequestArriving}. */
+    record AdmitRequest(LinkId link) implements Effect {
+        @Override
+        public void performOn(Handler handler) {
+            handler.on(this);
+        }
+    }
+
+    /** Sends a ping response that answers no request, to a client whose pings cannot be read. */
+    record KeepAlive(LinkId link) implements Effect {
+        @Override
+        public void performOn(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     /** Adds a client to the host's session record. Emitted only if writer reports are enabled. */
     record RecordWriter(SessionWriter writer) implements Effect {
         @Override
@@ -409,6 +425,10 @@ public sealed interface Effect {
         void on(PauseReads effect);
 
         void on(ResumeReads effect);
+
+void on(AdmitRequest effect);
+
+void on(KeepAlive effect);
 
         void on(Audit effect);
 

@@ -214,8 +214,11 @@ public sealed interface Event {
     /** The host closes this connection because of a limit. LinkDown follows. The session ends if its client could miss an event. */
     record ClientEvicted(LinkId link) implements OfClient {}
 
-    /** The host delays reading a request of this connection for lack of memory. This counts as activity of its session. */
-    record ClientDelayed(LinkId link) implements OfClient {}
+    /**
+     * The next request is incomplete, or exceeds {@code Peer.requestCreditBytes()}. The host reads no more until {@link
+     * Effect.AdmitRequest}. It then repeats this event as parts arrive, and ends with the {@link ClientFrame}.
+     */
+    record RequestArriving(LinkId link, RequestSize size, int receivedBytes) implements OfClient {}
 
     /** The socket of this connection has accepted no output for {@code millis}. Repeated every second while that lasts. */
     record ClientStalled(LinkId link, long millis) implements OfClient {}

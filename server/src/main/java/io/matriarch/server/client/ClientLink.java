@@ -1,5 +1,7 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.port.RequestSize;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -69,7 +71,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private Phase phase = Phase.FIRST_BYTES;
     private @Nullable LinkId id;
     private boolean isPausedByCore;
-    private boolean isFastSender;
     /** When the connection was accepted, or when the server shut down its output. */
     private long sinceNanos;
 
@@ -125,7 +126,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (load != null) {
             load.answered(0, scratch.length());
         }
-        answered(scratch, false, false);
+        answered(scratch, false);
     }
 
     /** Sends a response or a watch event. */
@@ -147,7 +148,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                     || (reply.err() != ErrorCode.OK && reply.body() instanceof Response.SaslToken)) {
                 port.metrics().security.authenticationFailed();
             }
-            answered(scratch, reply.err() != ErrorCode.OK, reply.xid() == Reply.XID_PING);
+            answered(scratch, reply.err() != ErrorCode.OK );
         }
         // The writer must not retain shared buffers.
         scratch.reset();
@@ -168,6 +169,22 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Starts verifying the client's credentials. */
     public void judge(Effect.JudgeProof proof) {
         port.proofs().judge(proof, ip);
+    }
+
+    /** Reads the request that waits for the core's admission. */
+    @Internal
+    public void admit() {
+        if (reader != null) {
+            reader.admitted();
+        }
+    }
+
+    /** Sends a ping response that answers no request. */
+    @Internal
+    public void keepAlive() {
+        JuteWriter pong = new JuteWriter();
+        new Reply(Reply.XID_PING, 0, ErrorCode.OK, null).encodeFramed(pong);
+        append(pong);
     }
 
     /** Stops reading from the socket. Frames that were already received may still be delivered. */
@@ -212,12 +229,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    private void answered(JuteWriter answer, boolean isError, boolean isPing) {
+    private void answered(JuteWriter answer, boolean isError ) {
         times().answered(port.events().steppedNanos(), isError, answer.totalLength());
         unanswered--;
-        if (reader != null) {
-            reader.account.answered(isPing);
-        }
         closeIfDone();
     }
 
@@ -242,10 +256,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         // This runs every second, so it also frees buffers: with many clients, most are idle and should use little
         // memory.
         outbox.trim();
-        if (reader != null) {
-            reader.account.decay();
-            reader = reader.isIdle() ? null : reader;
-        }
+        if (reader != null && reader.isIdle()) {
+reader = null;
+}
         if (times != null && times.isIdle()) {
             times = null;
         }
@@ -271,8 +284,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Closes the connection to free its memory. */
     void evict(String reason) {
-        port.warn(
-                ClientWarnings.Kind.MEMORY,
+        port.report(Overload.CLIENT_EVICTED, sessionId,
                 "Closing a connection from " + ip + " (" + describe() + "): " + reason + ".");
         closeForLimit(reason);
     }
@@ -285,7 +297,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private boolean isWaitingForMemory() {
-        return reader != null && reader.account.isWaiting();
+        return reader != null && reader.isWaiting();
     }
 
     private void releaseMemory() {
@@ -333,7 +345,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (phase != Phase.CLOSING) {
             port.metrics().receivedBytes.add(bytes.remaining());
             reader =
-                    reader == null ? new RequestReader(new Input(), port.requestMemory(), port.slowRequests()) : reader;
+                    reader == null ? new RequestReader(new Input(), port.readAhead()) : reader;
             reader.take(bytes);
         }
     }
@@ -344,7 +356,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (phase == Phase.CLOSING) {
             return Integer.MAX_VALUE;
         }
-        return reader == null ? port.requestMemory().readLimitBytes() : reader.readLimitBytes();
+        return reader == null ? port.readAhead().readLimitBytes() : reader.readLimitBytes();
     }
 
     /** This connection as its reader sees it. */
@@ -362,8 +374,13 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
 
         @Override
-        public boolean hasHandshake() {
-            return framesReceived > 0;
+        public boolean takeCredit(RequestSize size) {
+            return port.events().takeRequestCredit(size.heapBytes());
+        }
+
+        @Override
+        public void arriving(RequestSize size, int receivedBytes) {
+            port.events().add(new Event.RequestArriving(requiredId(), size, receivedBytes));
         }
 
         @Override
@@ -387,45 +404,13 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             closeIfDone();
         }
 
-        @Override
-        public void keepAlive() {
-            port.events().add(new Event.ClientDelayed(requiredId()));
-        }
 
-        @Override
-        public boolean isOutputBlocked() {
-            return conduit.waitingBytes() > 0;
-        }
 
-        @Override
-        public boolean isPaused() {
-            return isPausedByCore;
-        }
 
-        @Override
-        public int timeoutMillis() {
-            return timeoutMillis;
-        }
 
-        @Override
-        public boolean isFastSender() {
-            return isFastSender;
-        }
 
-        @Override
-        public void setFastSender(boolean isFast) {
-            isFastSender = isFast;
-        }
 
-        @Override
-        public void reportDelay(String description) {
-            port.warn(ClientWarnings.Kind.DELAYED, "Delaying " + describe() + ": " + description + ".");
-        }
 
-        @Override
-        public void evict(String reason) {
-            ClientLink.this.evict(reason);
-        }
     }
 
     private void decodeFirst(int first, Bytes received) {
@@ -554,7 +539,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         });
         if (!isClosed && outbox.backlogBytes() > 0) {
             port.closingOutput().add(outbox, this::evict, System.nanoTime());
-            port.scheduleMemoryScan();
         }
     }
 
@@ -562,7 +546,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private String warnNotReading(long stalledMillis, String more) {
         String why = "has read nothing for " + stalledMillis + " ms (session timeout " + timeoutMillis + " ms), and "
                 + outbox.backlogBytes() + " bytes are queued for it";
-        port.warn(ClientWarnings.Kind.NOT_READING, describe() + " " + why + "; closing its connection" + more);
+        port.report(Overload.CLIENT_EVICTED, sessionId, describe() + " " + why + "; closing its connection" + more);
         return why;
     }
 

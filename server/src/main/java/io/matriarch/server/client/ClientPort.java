@@ -1,5 +1,7 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.port.Effect;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Event;
@@ -80,13 +82,11 @@ public final class ClientPort {
     private final ClientMetrics metrics;
     private final ClientProofs proofs;
     private final HandshakeThrottle throttle;
-    private final RequestMemory requestMemory;
-    private final SlowRequests slowRequests;
+    private final RequestReader.ReadAhead readAhead = new RequestReader.ReadAhead(this::bufferBytes);
     private final LoadProfiler profiler;
     private final Executor nextTurn;
     private final EventLoop loop;
     private final ClosingOutput closingOutput = new ClosingOutput(this::ledger);
-    private boolean isMemoryScanDue;
 
     /** The ledger of an empty server until the core has started, and then the core's. */
     private HeapLedger ledger;
@@ -150,8 +150,6 @@ public final class ClientPort {
         this.loop = transport.loop();
         this.ledger = new HeapLedger(config.memory(), () -> 0);
         this.connections = new ConnectedClients(config, this::ledger);
-        this.requestMemory = new RequestMemory(this::ledger);
-        this.slowRequests = new SlowRequests(requestMemory, this::scheduleMemoryScan);
         this.words = new FourLetterWordHandler(config, answers, transport.loop());
         this.profiler = new LoadProfiler(connections, answers::inspection, transport.loop());
         this.warnings = new ClientWarnings(events);
@@ -291,7 +289,7 @@ public final class ClientPort {
         ClientLink displaced = connections.add(link);
         profiler.opened(link);
         if (displaced != null) {
-            reportRefusal(displaced, connections.memoryRefusal());
+            reportNoMemory(displaced);
             displaced.abort();
         }
         return true;
@@ -301,9 +299,14 @@ public final class ClientPort {
     boolean admitSession(ClientLink link) {
         boolean isAdmitted = connections.admitSession(link);
         if (!isAdmitted) {
-            reportRefusal(link, connections.memoryRefusal());
+            reportNoMemory(link);
         }
         return isAdmitted;
+    }
+
+    private void reportNoMemory(ClientLink link) {
+        metrics.refusals.increment();
+        report(Overload.CONNECTIONS_FULL, link.ip.hashCode(), "refused a connection from " + link.ip + ": " + connections.memoryRefusal());
     }
 
     private void reportRefusal(ClientLink link, String reason) {
@@ -339,6 +342,7 @@ public final class ClientPort {
     /** Closes connections that have stopped reading or have sent no handshake in time. */
     void closeStalled(long nowNanos) {
         connections.copy().forEach(link -> link.closeIfStalled(nowNanos));
+closingOutput.enforce(nowNanos);
     }
 
     private HeapLedger ledger() {
@@ -350,38 +354,25 @@ public final class ClientPort {
         return ledger;
     }
 
-    /** Scans at short intervals for as long as a connection waits for memory or may hold it too long. */
-    void scheduleMemoryScan() {
-        if (!isMemoryScanDue) {
-            isMemoryScanDue = true;
-            loop.schedule(this::scanMemory, SlowRequests.SCAN_MILLIS, TimeUnit.MILLISECONDS);
-        }
-    }
 
-    private void scanMemory() {
-        isMemoryScanDue = false;
-        slowRequests.scan();
-        closingOutput.enforce(System.nanoTime());
-        if (!closingOutput.isEmpty()) {
-            scheduleMemoryScan();
-        }
-    }
 
-    SlowRequests slowRequests() {
-        return slowRequests;
-    }
 
     ClosingOutput closingOutput() {
         return closingOutput;
     }
 
-    RequestMemory requestMemory() {
-        return requestMemory;
+    RequestReader.ReadAhead readAhead() {
+        return readAhead;
+    }
+
+    /** The limit of the input that all connections have read ahead, and also of their spare output buffers. */
+    private long bufferBytes() {
+        return ledger().limitBytes(HeapLedger.Buffer.REQUESTS) / 16;
     }
 
     /** The unused space that the output buffer of a connection may keep for reuse: less as more clients connect. */
     int spareBytes() {
-        long shareBytes = requestMemory.partBytes() / Math.max(1, connections.size());
+        long shareBytes = bufferBytes() / Math.max(1, connections.size());
         return (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_SPARE_BYTES, shareBytes));
     }
 
@@ -435,6 +426,11 @@ public final class ClientPort {
 
     void warnOfForeignProtocol(String ip, String protocol) {
         warn(ClientWarnings.Kind.STRANGER, "a connection from " + ip + " to the client port sent " + protocol);
+    }
+
+    /** Counts and logs an overload that concerns the session or the address {@code subject}. */
+    void report(Overload cause, long subject, String text) {
+        ledger().overload().add(cause, subject, System.currentTimeMillis(), trace -> events.trace(((Effect.Trace) trace).event()), () -> text);
     }
 
     void warn(ClientWarnings.Kind kind, String text) {

@@ -84,9 +84,6 @@ final class ClosingOutput {
         ledger.get().setHostOutputBytes(usedBytes);
     }
 
-    boolean isEmpty() {
-        return unread.isEmpty();
-    }
 
     /** Closes the connections with the most unread bytes until the rest are within the limits. */
     void enforce(long nowNanos) {

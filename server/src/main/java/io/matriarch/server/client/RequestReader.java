@@ -1,7 +1,8 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.port.RequestSize;
+import java.util.function.LongSupplier;
 import io.matriarch.server.link.ReceiveBuffer;
-import io.matriarch.wire.BigEndian;
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -9,20 +10,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the input of one connection into frames, as {@link RequestMemory} admits them. A frame that arrives in parts is read directly into
+ * Cuts the input of one connection into frames, as the core admits them. A frame that arrives in parts is read directly into
  * an array of its final size. Core thread only.
  */
-final class RequestReader implements RequestMemory.Owner {
-    /** The xid and the opcode. */
-    private static final int HEADER_BYTES = 8;
+final class RequestReader   {
 
-    private static final int NO_OPCODE = 0;
     private static final int SPARE_BYTES = 128;
 
-    final Connection connection;
-    final RequestMemory.Account account;
-    private final RequestMemory memory;
-    private final SlowRequests slowRequests;
+    private final Connection connection;
+    private final ReadAhead memory;
     private final ReceiveBuffer readAhead = new ReceiveBuffer();
     private int countedBytes;
 
@@ -31,11 +27,9 @@ final class RequestReader implements RequestMemory.Owner {
 
     private byte @Nullable [] frame;
     private int filledBytes;
-    private long receivedBytes;
-    private long deliveredFrames;
 
-    /** Whether {@link SlowRequests} has found the current request slow. */
-    private boolean isSlow;
+    /** Whether the core has yet to admit the current request. */
+    private boolean isWaiting;
 
     /** The input that a waiting connection could not refuse, because TLS decrypts whole records. It is kept outside the heap. */
     private @Nullable ByteBuf overflow;
@@ -47,39 +41,48 @@ final class RequestReader implements RequestMemory.Owner {
         /** Whether a valid frame starts at {@code input}, which has at least four bytes. The connection handles any other input. */
         boolean startsFrame(ReceiveBuffer input);
 
-        boolean hasHandshake();
+
+        /** Returns whether a complete request may be delivered without asking the core. */
+        boolean takeCredit(RequestSize size);
+
+        /** Asks the core to admit a request, or reports a further part of it. */
+        void arriving(RequestSize size, int receivedBytes);
 
         void received(Bytes frame, long nowNanos);
 
         /** The reader may have started or stopped waiting for memory. */
         void waitingChanged();
 
-        /** Keeps the session alive while the reader waits. */
-        void keepAlive();
 
-        boolean isOutputBlocked();
 
-        /** Whether the core has stopped reads. */
-        boolean isPaused();
 
-        int timeoutMillis();
 
-        /** Whether the last large request arrived quickly. The connection stores this, because it outlives its reader. */
-        boolean isFastSender();
 
-        void setFastSender(boolean isFast);
 
-        /** Logs that a request has waited long for memory. */
-        void reportDelay(String description);
 
-        void evict(String reason);
     }
 
-    RequestReader(Connection connection, RequestMemory memory, SlowRequests slowRequests) {
+    /** The bytes that all connections together have read beyond their admitted requests. */
+    static final class ReadAhead {
+        private static final int MIN_READ_BYTES = 256;
+        private static final int MAX_READ_BYTES = 64 * 1024;
+
+        private final LongSupplier limitBytes;
+        private long usedBytes;
+
+        ReadAhead(LongSupplier limitBytes) {
+            this.limitBytes = limitBytes;
+        }
+
+        /** How much a connection may read ahead. It falls as waiting connections keep such bytes. */
+        int readLimitBytes() {
+            return (int) Math.max(MIN_READ_BYTES, Math.min(MAX_READ_BYTES, (limitBytes.getAsLong() - usedBytes) / 4));
+        }
+    }
+
+    RequestReader(Connection connection, ReadAhead memory) {
         this.connection = connection;
         this.memory = memory;
-        this.slowRequests = slowRequests;
-        this.account = memory.open(this);
     }
 
     /** The most that the next read from the socket should return. */
@@ -89,7 +92,6 @@ final class RequestReader implements RequestMemory.Owner {
 
     /** Consumes all of {@code input}. */
     void take(ByteBuffer input) {
-        receivedBytes += input.remaining();
         if (overflow == null) {
             consume(input);
         }
@@ -119,7 +121,7 @@ final class RequestReader implements RequestMemory.Owner {
 
     private void consume(ByteBuffer input) {
         int end = input.limit();
-        while (input.hasRemaining() && !isClosed && !account.isWaiting()) {
+        while (input.hasRemaining() && !isClosed && !isWaiting) {
             if (frame == null) {
                 readAhead.append(input.limit(Math.min(end, input.position() + memory.readLimitBytes())));
                 input.limit(end);
@@ -134,19 +136,14 @@ final class RequestReader implements RequestMemory.Owner {
 
     private void decode() {
         long nowNanos = System.nanoTime();
-        while (!isClosed && !account.isWaiting()) {
+        while (!isClosed && !isWaiting) {
             RequestSize size = current == null ? admitNext() : current;
             Bytes complete = size == null ? null : completeFrame(size);
             if (complete == null) {
                 return;
             }
-            if (complete.length() > RequestMemory.MEDIUM_FRAME_BYTES) {
-                connection.setFastSender(!isSlow);
-            }
-            isSlow = false;
             current = null;
             frame = null;
-            deliveredFrames++;
             connection.received(complete, nowNanos);
         }
     }
@@ -157,16 +154,18 @@ final class RequestReader implements RequestMemory.Owner {
             return null;
         }
         int length = readAhead.peekInt();
-        if (readAhead.length() < Integer.BYTES + Math.min(length, HEADER_BYTES)) {
+        if (readAhead.length() < Integer.BYTES + Math.min(length, RequestSize.HEADER_BYTES)) {
             return null;
         }
         readAhead.skip(Integer.BYTES);
-        Bytes header = readAhead.view();
-        int opcode = length >= HEADER_BYTES && connection.hasHandshake()
-                ? BigEndian.getInt(header.array(), header.offset() + Integer.BYTES)
-                : NO_OPCODE;
-        current = new RequestSize(length, opcode);
-        return account.admit(current) ? current : null;
+        RequestSize size = RequestSize.of(length, readAhead.view());
+        current = size;
+        if (readAhead.length() >= length && connection.takeCredit(size)) {
+            return size;
+        }
+        isWaiting = true;
+        connection.arriving(size, Math.min(length, readAhead.length()));
+        return null;
     }
 
     private @Nullable Bytes completeFrame(RequestSize size) {
@@ -180,8 +179,7 @@ final class RequestReader implements RequestMemory.Owner {
             System.arraycopy(start.array(), start.offset(), frame, 0, filledBytes);
             readAhead.skip(filledBytes);
         }
-        boolean isReady = filledBytes == frame.length && (!account.hasParkedFrame() || account.admit(size));
-        return isReady ? Bytes.wrap(frame) : null;
+        return filledBytes == frame.length ? Bytes.wrap(frame) : null;
     }
 
     private void settle() {
@@ -190,58 +188,37 @@ final class RequestReader implements RequestMemory.Owner {
         }
         readAhead.compact(Math.max(SPARE_BYTES, readAhead.length()));
         count(readAhead.length() == 0 ? 0 : readAhead.capacity());
-        if (needsScans()) {
-            slowRequests.watch(this);
-        }
+        if (current != null && frame != null) {
+connection.arriving(current, filledBytes);
+}
         connection.waitingChanged();
     }
 
     private void count(int bytes) {
-        memory.addReadAhead((long) bytes - countedBytes);
+        memory.usedBytes += (long) bytes - countedBytes;
         countedBytes = bytes;
     }
 
-    @Override
-    public void granted() {
+    /** Continues with the request that the core has admitted. */
+    void admitted() {
+        isWaiting = false;
         resume();
     }
 
-    @Override
-    public boolean isOutputBlocked() {
-        return connection.isOutputBlocked();
+    boolean isWaiting() {
+        return isWaiting;
     }
 
-    /** The request that has memory and whose frame is still arriving, if any. */
-    @Nullable
-    RequestSize incomplete() {
-        return account.isWaiting() ? null : current;
-    }
 
-    /** The request that waits in the queue of a lane, if any. */
-    @Nullable
-    RequestSize queued() {
-        return account.isQueued() ? current : null;
-    }
 
-    void markSlow() {
-        isSlow = true;
-    }
 
-    long receivedBytes() {
-        return receivedBytes;
-    }
 
-    long deliveredFrames() {
-        return deliveredFrames;
-    }
 
-    boolean needsScans() {
-        return current != null || account.isInLane() || account.isParked();
-    }
+
 
     /** Whether this object holds nothing, and can be discarded. */
     boolean isIdle() {
-        return current == null && readAhead.length() == 0 && account.heldBytes() == 0;
+        return current == null && readAhead.length() == 0  ;
     }
 
     /** Frees everything. */
@@ -254,6 +231,5 @@ final class RequestReader implements RequestMemory.Owner {
             overflow.release();
             overflow = null;
         }
-        account.close();
     }
 }

@@ -33,4 +33,10 @@ public interface EventQueue {
     default long logTailLimitBytes() {
         return ReplicationMemory.MAX_BACKLOG_BYTES;
     }
+
+    /** Returns whether a complete request with this heap use may be delivered without asking the core, and if so counts it. */
+    @Internal
+    default boolean takeRequestCredit(long heapBytes) {
+        return true;
+    }
 }

@@ -106,6 +106,7 @@ public final class ClientConnection {
     ConnectResponse establish(Now now) {
         phase = Phase.ESTABLISHED;
         timers.heard(now);
+timers.answered(now);
         return new ConnectResponse(
                 timeoutMillis, sessionId, SessionPassword.of(sessionId), hasReadOnlyField, isReadOnly);
     }

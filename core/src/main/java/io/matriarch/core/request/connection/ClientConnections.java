@@ -1,5 +1,6 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
@@ -7,7 +8,6 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.acl.ClientIdentities;
 import io.matriarch.core.request.connection.RefusalLog.Cause;
-import io.matriarch.core.request.flow.RequestBacklog;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.core.watch.WatchTable;
@@ -15,27 +15,22 @@ import io.matriarch.wire.Id;
 import io.matriarch.wire.text.Hex;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the client connections of one server by id and by session, and closes them. */
 public final class ClientConnections {
 
-    private static final int MAX_SLOW_READERS = 1024;
 
     private final WatchTable watches;
     private final OrphanedWrites orphans;
-    private final RequestBacklog backlog;
+    private final RequestAdmission admission;
     private final SendWindow window;
     private final EffectSink out;
     private final RefusalLog refusals;
     private final LongTable<ClientConnection> links = new LongTable<>();
     private final LongTable<ClientConnection> bySession = new LongTable<>();
 
-    /** The sessions that were last disconnected for reading slowly, oldest first. */
-    private final Set<Long> slowReaders = new LinkedHashSet<>();
 
     private final WatchClaims claims = new WatchClaims();
 
@@ -43,17 +38,17 @@ public final class ClientConnections {
     private long identityBytes;
 
     public ClientConnections(
-            WatchTable watches, OrphanedWrites orphans, RequestBacklog backlog, SendWindow window, EffectSink out) {
+            WatchTable watches, OrphanedWrites orphans, RequestAdmission admission, SendWindow window, OverloadLog overload, EffectSink out) {
         this.watches = watches;
         this.orphans = orphans;
-        this.backlog = backlog;
+        this.admission = admission;
         this.window = window;
         this.out = out;
-        this.refusals = new RefusalLog(out);
+        this.refusals = new RefusalLog(overload, out);
     }
 
     public void add(Now now, Event.ClientLinkUp client, boolean hasLinearizableReads) {
-        ClientConnection link = new ClientConnection(now, client, backlog, hasLinearizableReads);
+        ClientConnection link = new ClientConnection(now, client, admission.backlog(), hasLinearizableReads);
         link.identities().deduplicate(lastIdentities);
         lastIdentities = link.identities().list();
         links.putLong(link.id().value(), link);
@@ -86,20 +81,14 @@ public final class ClientConnections {
     /** Registers {@code link} as the connection of its session. */
     void established(ClientConnection link) {
         bySession.putLong(link.sessionId(), link);
-        if (slowReaders.remove(link.sessionId())) {
-            link.output().unread().assumeSlowReader();
-        }
     }
 
-    /** Treats the next connection of the session as a slow reader, so that its retry does not displace another client. */
-    void rememberSlowReader(long sessionId) {
-        slowReaders.add(sessionId);
-        if (slowReaders.size() > MAX_SLOW_READERS) {
-            slowReaders.remove(slowReaders.iterator().next());
-        }
-    }
 
-    public RefusalLog refusals() {
+    public RequestAdmission admission() {
+return admission;
+}
+
+public RefusalLog refusals() {
         return refusals;
     }
 
@@ -177,7 +166,8 @@ public final class ClientConnections {
         if (link.requests().hasUnresolved()) {
             orphans.keep(link);
         }
-        link.close();
+        admission.closed(link);
+link.close();
         window.drop(link.output());
     }
 }

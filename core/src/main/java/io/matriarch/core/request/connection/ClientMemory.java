@@ -1,5 +1,6 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.Event;
@@ -8,7 +9,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.connection.RefusalLog.Cause;
 import io.matriarch.core.request.flow.OutputMemory;
-import io.matriarch.core.request.flow.OutputQueue;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.flow.UnreadOutput;
 import io.matriarch.core.watch.WatchTable;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses the clients that pay when output or watches reach their limit (ADR 14).
+ * Chooses the clients that pay when requests, output or watches reach their limit (ADR 14).
  *
  * <p>Deviation: ZooKeeper has no such limits, and runs out of memory. Rejecting new watches instead would let one client deny them to all
  * others, and a client does not notice a rejected setWatches.
@@ -42,6 +42,7 @@ public final class ClientMemory {
     private final SendWindow window;
     private final OutputMemory output;
     private final Evictions evictions;
+private final RequestAdmission admission;
     private long nextScanNanos = Long.MAX_VALUE;
 
     private record Holder(ClientConnection link, long bytes) {}
@@ -58,6 +59,7 @@ public final class ClientMemory {
         this.window = window;
         this.output = window.memory();
         this.evictions = evictions;
+this.admission = connections.admission();
         window.setOverflowListener(this::limitOutput);
     }
 
@@ -69,9 +71,10 @@ public final class ClientMemory {
         }
         evictions.complete(now);
         limitWatches(now);
+admission.admitQueued(now);
         database.memory().ledger().setOpenOutputBytes(output.usedBytes());
         if (nextScanNanos == Long.MAX_VALUE
-                && (window.isScarce() || !window.waiting().isEmpty())) {
+                && (window.isScarce() || !window.waiting().isEmpty() || admission.needsScans())) {
             nextScanNanos = now.plusMillis(SCAN_MILLIS);
         }
     }
@@ -81,20 +84,24 @@ public final class ClientMemory {
         return nextScanNanos;
     }
 
-    /** Finds the slow readers, and records which watches were accepted while there was room. */
+    /** Finds the slow clients, and records which watches were accepted while there was room. */
     public void scan(Now now) {
         nextScanNanos = Long.MAX_VALUE;
         output.refresh();
         boolean hasRoom = !database.memory().ledger().watches().isTight();
         for (ClientConnection link : connections.all()) {
-            link.output().unread().scan(now);
+            link.output().scan(now);
             connections.noteClaim(link);
             long acceptedBytes = hasRoom ? connections.stateBytes(link) : 0;
             if (acceptedBytes > 0) {
                 link.watchClaim().accept(acceptedBytes);
             }
         }
-        window.waiting().scan(now);
+        admission.scan(now, SCAN_MILLIS / 2);
+        for (ClientConnection slow = admission.reclaim(); slow != null; slow = admission.reclaim()) {
+            evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
+            evictions.complete(now);
+        }
     }
 
     // --- output --------------------------------------------------------------------------------------------------
@@ -116,27 +123,30 @@ public final class ClientMemory {
     }
 
     /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
-    @SuppressWarnings("NullAway") // predates the check
     public boolean makeRoom(Now now) {
-        OutputQueue.Waiter waiter = window.waiting().overdue(now);
-        long missingBytes =
-                waiter == null ? 0 : output.missingBytes(waiter.cost().heapBytes());
-        if (missingBytes <= 0) {
+        ConnectionOutput waiter = window.waiting().peek(next -> !obstaclesOf(now, next).isEmpty());
+        if (waiter == null) {
             return false;
         }
-        List<Holder> holders =
-                holders(link -> mustYield(now, link, waiter) ? link.output().responseBytes() : 0);
-        if (holders.stream().mapToLong(Holder::bytes).sum() < missingBytes) {
-            return false;
-        }
-        // Among holders of a similar size, the one that began last loses least. The oldest can then finish.
-        holders.sort(Comparator.<Holder>comparingInt(each -> Long.numberOfLeadingZeros(each.bytes) / 2)
-                .thenComparingLong(each -> each.link.output().unread().awaitedMillis(now)));
-        for (int i = 0; i < holders.size() && output.missingBytes(waiter.cost().heapBytes()) > 0; i++) {
+        long wantedBytes = waiter.wanted().heapBytes();
+        List<Holder> holders = obstaclesOf(now, waiter);
+        for (int i = 0; i < holders.size() && output.missingBytes(wantedBytes) > 0; i++) {
             evict(holders.get(i), "other clients wait because of");
         }
         evictions.complete(now);
         return true;
+    }
+
+    /** The readers that must yield to an overdue response, largest first. Empty if closing all of them would not make room. */
+    private List<Holder> obstaclesOf(Now now, ConnectionOutput waiter) {
+        long wantedBytes = waiter.wanted().heapBytes();
+        long missingBytes = output.missingBytes(wantedBytes);
+        if (!waiter.isOverdue(now) || missingBytes <= 0) {
+            return List.of();
+        }
+        List<Holder> holders = holders(link -> mustYield(now, link, wantedBytes) ? link.output().responseBytes() : 0);
+        holders.sort(Comparator.comparingLong(each -> -each.bytes));
+        return holders.stream().mapToLong(Holder::bytes).sum() < missingBytes ? List.of() : holders;
     }
 
     /** Handles a connection that the host closes because of one of its own limits. */
@@ -157,16 +167,11 @@ public final class ClientMemory {
     }
 
     /** Clients on a slow network wait for each other, because closing one would only make it read the same response again. */
-    private static boolean mustYield(Now now, ClientConnection link, OutputQueue.Waiter waiter) {
+    private static boolean mustYield(Now now, ClientConnection link, long wantedBytes) {
         UnreadOutput unread = link.output().unread();
-        if (!unread.isBehind(now)) {
-            return false;
-        }
-        return unread.isStalled(now)
+        return unread.isSlowReader() && (unread.isStalled(now)
                 || unread.awaitedMillis(now) > link.timeoutMillis() * 2L / 3
-                || (waiter.blockedMillis(now) >= UnreadOutput.SLOW_MILLIS
-                        && link.output().responseBytes()
-                                >= SMALLER_FACTOR * waiter.cost().heapBytes());
+                || link.output().responseBytes() >= SMALLER_FACTOR * wantedBytes);
     }
 
     private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {
@@ -184,7 +189,7 @@ public final class ClientMemory {
         String what = holder.link.output().unsentEventBytes() > holder.bytes / 2 ? "watch events" : "responses";
         evictions.begin(
                 holder.link,
-                Cause.UNREAD_OUTPUT,
+                Cause.SLOW_CLIENT,
                 "its unread " + what + " use " + holder.bytes + " bytes of heap, and " + consequence + " the limit of "
                         + output.limitBytes() + " bytes for unread output");
     }

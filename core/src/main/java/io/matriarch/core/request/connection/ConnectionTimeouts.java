@@ -1,17 +1,30 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.wire.text.Sizes;
+import io.matriarch.core.database.OverloadLog;
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.ClientServiceConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Scans the connections several times per tick, and closes those that have timed out. */
+/**
+ * Scans the connections several times per tick, and closes those that have timed out.
+ *
+ * <p>A request has one deadline, wherever it waits (ADR 14): the session timeout, from its header or from the connection's previous
+ * response. Until then its session stays alive.
+ */
 public final class ConnectionTimeouts {
     private static final int SCANS_PER_TICK = 4;
+private static final int LOGGED_WAIT_MILLIS = 1000;
 
     private final ClientServiceConfig config;
     private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
+private final OverloadLog overload;
+private final EffectSink out;
     private long nextScanNanos;
 
     /** The times from which the timeouts of one connection run. */
@@ -19,6 +32,8 @@ public final class ConnectionTimeouts {
         private final long upNanos;
         private long lastHeardNanos;
         private long heldSinceNanos;
+private long waitingSinceNanos;
+private long lastSentNanos;
 
         Timers(Now now) {
             this.upNanos = now.nanos();
@@ -35,17 +50,35 @@ public final class ConnectionTimeouts {
             heldSinceNanos = now.nanos();
         }
 
+        /** Starts the deadline of the connection's oldest request. */
+        public void startWaiting(Now now) {
+            waitingSinceNanos = now.nanos();
+        }
+
+        /** Records a response, after which the next request is the oldest. */
+        public void answered(Now now) {
+            startWaiting(now);
+            sentPing(now);
+        }
+
+        /** Records a ping response out of order. */
+        public void sentPing(Now now) {
+            lastSentNanos = now.nanos();
+        }
+
         long lastHeardNanos() {
             return lastHeardNanos;
         }
     }
 
     public ConnectionTimeouts(
-            ClientServiceConfig config, ServingState serving, ClientConnections connections, ClientSessions sessions) {
+            ClientServiceConfig config, ServingState serving, ClientConnections connections, ClientSessions sessions, OverloadLog overload, EffectSink out) {
         this.config = config;
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
+this.overload = overload;
+this.out = out;
     }
 
     /** Returns the time of the next scan, or Long.MAX_VALUE if there are no connections. */
@@ -76,14 +109,64 @@ public final class ConnectionTimeouts {
             link.requests().trim();
             link.output().trim();
             boolean isServed = serving.serves(now, link);
-            if (link.requests().isPaused() && isServed) {
+            if (isUnread(link) && isServed) {
                 sessions.recordActivity(now, link);
             }
             String reason = reason(now, link, isServed);
             if (reason != null) {
                 connections.close(link, reason);
+            } else if (isServed && link.hasSession() && connections.admission().hasRequest(link) && !link.output().unread().isAwaited()) {
+                checkOldestRequest(now, link);
             }
         }
+    }
+
+    private boolean isUnread(ClientConnection link) {
+        return link.requests().isPaused() || connections.admission().isWaiting(link);
+    }
+
+    private void checkOldestRequest(Now now, ClientConnection link) {
+        long millis = now.millisSince(link.timers().waitingSinceNanos);
+        Overload cause = causeOfWait(link);
+        if (millis > link.timeoutMillis()) {
+            overload.add(Overload.DEADLINE_EXCEEDED, link.sessionId(), now.wallMillis(), out,
+                    () -> "Closing the connection of " + describeWait(link, millis, cause) + " The session stays open.");
+            connections.close(link, "a request waited longer than its session timeout");
+        } else if (cause == Overload.REQUEST_DELAYED || cause == Overload.RESPONSE_DELAYED) {
+            if (millis >= LOGGED_WAIT_MILLIS) {
+                overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " + describeWait(link, millis, cause));
+            }
+            // A client has sent a ping by now, and would leave after two thirds. One that waits for a commit should leave,
+            // because this server may be behind.
+            if (isUnread(link) && now.millisSince(link.timers().lastSentNanos) >= link.timeoutMillis() / 2) {
+                link.timers().sentPing(now);
+                out.emit(new Effect.KeepAlive(link.id()));
+            }
+        }
+    }
+
+    /** Returns null if the oldest request waits for no other client or server. */
+    private @Nullable Overload causeOfWait(ClientConnection link) {
+        if (link.requests().hasUnresolved()) {
+            return Overload.COMMIT_DELAYED;
+        } else if (link.output().isWaitingForOthers()) {
+            return Overload.RESPONSE_DELAYED;
+        }
+        return connections.admission().isWaiting(link) || link.requests().isWaitingForTurn() ? Overload.REQUEST_DELAYED : null;
+    }
+
+    private String describeWait(ClientConnection link, long millis, @Nullable Overload cause) {
+        String awaited = "the rest of its bytes, or the check of its credentials.";
+        if (cause == Overload.COMMIT_DELAYED) {
+            awaited = "a commit. The leader's log names the slow server.";
+        } else if (cause == Overload.RESPONSE_DELAYED) {
+            awaited = "the large responses of other clients. Check their network, or raise -Xmx.";
+        } else if (link.requests().isWaitingForTurn()) {
+            awaited = "the writes of other clients, which request_throttle_max_requests limits.";
+        } else if (cause == Overload.REQUEST_DELAYED) {
+            awaited = "memory. Other requests fill the limit of " + Sizes.memory(connections.admission().limitBytes()) + ", which grows with -Xmx.";
+        }
+        return RefusalLog.describe(link) + ": its request has waited " + millis + " ms for " + awaited;
     }
 
     /** Returns the reason to close the connection, or null to keep it. {@code isServed} is false while its frames are being held. */
@@ -103,7 +186,7 @@ public final class ConnectionTimeouts {
                     ? "this server is not serving"
                     : null;
         }
-        boolean isSilent = !link.requests().isPaused() && now.millisSince(timers.lastHeardNanos) > link.timeoutMillis();
+        boolean isSilent = !isUnread(link) && now.millisSince(timers.lastHeardNanos) > link.timeoutMillis();
         return isSilent ? "no request received within the session timeout" : null;
     }
 }

@@ -64,9 +64,7 @@ public final class Evictions {
             connections.close(next.link, next.reason);
             if (next.endsSession) {
                 end(now, next.link);
-            } else {
-                connections.rememberSlowReader(next.link.sessionId());
-            }
+            }  
         }
     }
 

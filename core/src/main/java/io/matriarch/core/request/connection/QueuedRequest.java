@@ -1,5 +1,6 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.flow.ReadCost;
 import io.matriarch.core.request.read.LinearizableReads;
@@ -133,8 +134,8 @@ public final class QueuedRequest {
 
     /** The estimated heap use while the request is queued. */
     long heapBytes() {
-        return sizeBytes
-                + (request instanceof Request.Multi multi ? (long) multi.ops().size() * OPERATION_BYTES : 0);
+        RequestSize size = new RequestSize(sizeBytes, opcode);
+        return request instanceof Request.Multi multi ? size.encodedBytes() + (long) multi.ops().size() * OPERATION_BYTES : size.heapBytes();
     }
 
     public ClientConnection link() {

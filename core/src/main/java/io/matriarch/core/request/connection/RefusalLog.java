@@ -1,5 +1,7 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.core.database.OverloadLog;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
@@ -17,7 +19,6 @@ import java.util.Map;
 public final class RefusalLog {
     private static final int INTERVAL_MILLIS = 60_000;
     private static final int LINES_PER_CAUSE = 5;
-    private static final int LINES_PER_LIMIT = 100;
     private static final int MAX_PATH_CHARS = 200;
 
     /** A cause has its own rate limit, so that a frequent one does not hide the others. */
@@ -35,7 +36,7 @@ public final class RefusalLog {
         AUTHENTICATION("check its scheme and credentials"),
         IDENTITIES("use fewer identities on each connection"),
         LARGE_RESPONSE("read less at a time, delete znodes with deleteall, or raise -Xmx"),
-        UNREAD_OUTPUT("Check that client and its network, or raise -Xmx"),
+        SLOW_CLIENT("Check that client and its network, or raise -Xmx"),
         WATCHES("Use fewer watches, or raise -Xmx");
 
         private final String advice;
@@ -52,53 +53,48 @@ public final class RefusalLog {
 
     private record Interval(long startNanos, List<String> logged) {}
 
-    private final EffectSink out;
+    private final OverloadLog overload;
+private final EffectSink out;
     private final Map<Cause, Interval> intervals = new EnumMap<>(Cause.class);
 
-    RefusalLog(EffectSink out) {
+    RefusalLog(OverloadLog overload, EffectSink out) {
+this.overload = overload;
         this.out = out;
     }
 
     void refused(Now now, String address, Cause cause, String reason) {
-        log(now, cause, "refused the client at " + address + ": " + reason + "; " + cause.advice, LINES_PER_CAUSE);
+        log(now, cause, "refused the client at " + address + ": " + reason + "; " + cause.advice);
     }
 
     /** Logs a read that fails because its response would exceed {@code limitBytes}. */
     public void tooLarge(Now now, QueuedRequest read, long limitBytes) {
         String path = read.request() instanceof Request.GetChildren list ? " " + list.path() : "";
-        log(
-                now,
-                Cause.LARGE_RESPONSE,
+        overload.add(Overload.RESPONSE_TOO_LARGE, read.link().sessionId(), now.wallMillis(), out, () ->
                 "Rejecting " + OpCode.name(read.opcode()) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
                         + " of " + describe(read.link()) + " with BadArguments: it exceeds the limit of " + limitBytes
                         + " bytes for one response"
                         + (KeeperRequest.isExtension(read.request())
                                 ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
                                 : "")
-                        + "; " + Cause.LARGE_RESPONSE.advice,
-                LINES_PER_LIMIT);
+                        + "; " + Cause.LARGE_RESPONSE.advice );
     }
 
     /** Logs a connection that is closed to free memory. */
     void evicted(Now now, ClientConnection link, Cause cause, String reason) {
-        log(
-                now,
-                cause,
-                "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + ".",
-                LINES_PER_LIMIT);
+        overload.add(Overload.CLIENT_EVICTED, link.sessionId(), now.wallMillis(), out, () -> "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + "." );
     }
 
-    private static String describe(ClientConnection link) {
+    static String describe(ClientConnection link) {
         return "session " + Hex.of(link.sessionId()) + " at " + link.address();
     }
 
-    private void log(Now now, Cause cause, String text, int maxLines) {
+    private void log(Now now, Cause cause, String text ) {
         Interval interval = intervals.get(cause);
         if (interval == null || now.millisSince(interval.startNanos()) >= INTERVAL_MILLIS) {
             interval = new Interval(now.nanos(), new ArrayList<>());
             intervals.put(cause, interval);
         }
-        if (interval.logged().size() < maxLines && !interval.logged().contains(text)) {
+        if (interval.logged().size() < LINES_PER_CAUSE && !interval.logged().contains(text)) {
             interval.logged().add(text);
             out.trace(
                     cause.isOrdinary()

@@ -1,5 +1,6 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.flow.OutputMemory;
@@ -69,7 +70,9 @@ public final class RequestQueue extends RequestBacklog.Account {
         isClosed = true;
         backlog.throttle().drop(this, unresolved, held.size());
         dropHeld();
-        while (!queue.isEmpty()) {
+endVerification();
+endSetWatches();
+while (!queue.isEmpty()) {
             removeFirst();
         }
     }
@@ -81,10 +84,14 @@ public final class RequestQueue extends RequestBacklog.Account {
             held = new ArrayDeque<>(2);
         }
         held.add(new HeldFrame(frame, now.nanos()));
-        backlog.add(this, frame.length(), frame.length());
+        backlog.add(this, frame.length(), heapBytesOf(frame));
     }
 
-    public boolean hasHeld() {
+    private static long heapBytesOf(Bytes frame) {
+return RequestSize.of(frame.length(), frame).heapBytes();
+}
+
+public boolean hasHeld() {
         return !held.isEmpty();
     }
 
@@ -96,7 +103,7 @@ public final class RequestQueue extends RequestBacklog.Account {
     /** Removes and returns the oldest held frame, which must exist. */
     public HeldFrame release() {
         HeldFrame first = held.remove();
-        backlog.remove(this, first.frame().length(), first.frame().length());
+        backlog.remove(this, first.frame().length(), heapBytesOf(first.frame()));
         return first;
     }
 
@@ -113,7 +120,7 @@ public final class RequestQueue extends RequestBacklog.Account {
             queue = new ArrayDeque<>(2);
         }
         queue.add(request);
-        backlog.add(this, request.sizeBytes(), request.heapBytes());
+        count(request);
         if (request.isRead()) {
             queuedReads++;
             backlog.addDue(this, request.cost().totalBytes());
@@ -125,7 +132,7 @@ public final class RequestQueue extends RequestBacklog.Account {
     /** Removes and returns the oldest request, which must exist. */
     public QueuedRequest removeFirst() {
         QueuedRequest request = queue.remove();
-        backlog.remove(this, request.sizeBytes(), request.heapBytes());
+        uncount(request);
         if (request.isRead()) {
             queuedReads--;
             backlog.addDue(this, -request.cost().totalBytes());
@@ -133,7 +140,15 @@ public final class RequestQueue extends RequestBacklog.Account {
         return request;
     }
 
-    public boolean hasQueued() {
+    private void count(QueuedRequest request) {
+backlog.add(this, request.sizeBytes(), request.heapBytes());
+}
+
+private void uncount(QueuedRequest request) {
+backlog.remove(this, request.sizeBytes(), request.heapBytes());
+}
+
+public boolean hasQueued() {
         return !queue.isEmpty();
     }
 
@@ -186,7 +201,7 @@ public final class RequestQueue extends RequestBacklog.Account {
         }
     }
 
-    boolean hasUnresolved() {
+    public boolean hasUnresolved() {
         return unresolved > 0;
     }
 
@@ -224,6 +239,7 @@ public final class RequestQueue extends RequestBacklog.Account {
     /** Blocks the connection while the host verifies the credentials in {@code request}. */
     void beginVerification(QueuedRequest request) {
         verifying = request;
+count(request);
     }
 
     /** Unblocks the connection. Returns the request that was being verified, or null if there is none. */
@@ -231,24 +247,35 @@ public final class RequestQueue extends RequestBacklog.Account {
     QueuedRequest endVerification() {
         QueuedRequest request = verifying;
         verifying = null;
+if (request != null) {
+uncount(request);
+}
         return request;
     }
 
     /** Blocks the connection until {@link #continueSetWatches} has restored all watches. */
     public void beginSetWatches(QueuedRequest request, WatchRestore watches) {
         restoring = new PendingSetWatches(request, watches);
+count(request);
     }
 
     /** Continues the setWatches in progress, if any, and answers it when it is done. */
     public void continueSetWatches(Now now, DataTree tree, ClientOutput output) {
         PendingSetWatches current = restoring;
         if (current != null && current.advance(tree, output.window().turns())) {
-            restoring = null;
+            endSetWatches();
             output.answer(now, current.request(), current.reply(tree));
         }
     }
 
-    public boolean hasSetWatchesInProgress() {
+    private void endSetWatches() {
+if (restoring != null) {
+uncount(restoring.request());
+restoring = null;
+}
+}
+
+public boolean hasSetWatchesInProgress() {
         return restoring != null;
     }
 

@@ -1,12 +1,14 @@
 package io.matriarch.core.request.flow;
 
+import java.util.Objects;
+import io.matriarch.core.port.Now;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.client.Reply;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /** The output of one connection: the replies and events that wait for the {@link SendWindow}, and the heap and work that they cost. */
-public final class ConnectionOutput extends OutputQueue.Place {
+public final class ConnectionOutput   {
     /** Shared and always empty. A server may have many connections, and most never queue anything. */
     private static final ArrayDeque<Unsent> NOTHING = new ArrayDeque<>(0);
 
@@ -16,6 +18,10 @@ public final class ConnectionOutput extends OutputQueue.Place {
     private ArrayDeque<Unsent> unsent = NOTHING;
     private long unsentEventBytes;
     private boolean isEvicted;
+    /** The cost of the output that waits for other clients; null if there is none. */
+    private @Nullable ReadCost wanted;
+    /** When a scan first saw it wait. */
+    private @Nullable Now wantedSince;
 
     /** The heap that only this output uses, as far as {@link OutputMemory} counts it. */
     private long chargedBytes;
@@ -46,6 +52,32 @@ public final class ConnectionOutput extends OutputQueue.Place {
     /** Whether the output was discarded. The connection gets nothing more, and is closed at the end of the step. */
     public boolean isEvicted() {
         return isEvicted;
+    }
+
+    /** Whether the next output waits for memory or views that other clients hold. */
+    public boolean isWaitingForOthers() {
+        return wanted != null;
+    }
+
+    /** The cost of the output that {@link #isWaitingForOthers}. */
+    public ReadCost wanted() {
+        return Objects.requireNonNull(wanted);
+    }
+
+    void setWanted(@Nullable ReadCost cost) {
+        wanted = cost;
+        wantedSince = null;
+    }
+
+    /** Starts the timers for what this output waits for: other clients, or its own. */
+    public void scan(Now now) {
+        wantedSince = wanted != null && wantedSince == null ? now : wantedSince;
+        unread.scan(now);
+    }
+
+    /** Whether the output has waited so long that slow readers must make room for it. */
+    public boolean isOverdue(Now now) {
+        return wantedSince != null && now.millisSince(wantedSince.nanos()) >= UnreadOutput.SLOW_MILLIS;
     }
 
     /** Whether new output could not be sent now. */

@@ -1,5 +1,6 @@
 package io.matriarch.core.request.flow;
 
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.HeapLedger;
 
 /** Adds up the heap that responses and events use until clients have read them, and compares it with the ledger's limit (ADR 14). */
@@ -34,7 +35,11 @@ public final class OutputMemory {
         return shared;
     }
 
-    EventLog events() {
+    OverloadLog overload() {
+return ledger.overload();
+}
+
+EventLog events() {
         return events;
     }
 
@@ -47,6 +52,9 @@ public final class OutputMemory {
     void charge(ConnectionOutput output, long bytes) {
         output.charge(bytes);
         responseBytes += bytes;
+        if (responseBytes < 0) {
+            throw new IllegalStateException("responses use " + responseBytes + " bytes after a charge for " + output.id());
+        }
     }
 
     /** The sum of all charges. */

@@ -29,6 +29,15 @@ public final class RequestBacklog {
             super(link);
         }
 
+        /** The number of held frames and unanswered requests. */
+        public int outstanding() {
+            return requests;
+        }
+
+        public long heapBytes() {
+            return heapBytes;
+        }
+
         /** Whether the host has stopped reading from the connection. */
         public boolean isPaused() {
             return isPaused;
@@ -49,6 +58,11 @@ public final class RequestBacklog {
         return outstanding;
     }
 
+    /** The heap use of the requests of all connections. */
+    public long heapBytes() {
+        return outstandingBytes;
+    }
+
     /** Counts a held frame or a queued request. */
     public void add(Account account, int frameBytes, long heapBytes) {
         account.requests++;
@@ -65,6 +79,9 @@ public final class RequestBacklog {
         throttle.released(frameBytes);
         outstandingBytes -= heapBytes;
         outstanding--;
+if (account.requests == 0 ? account.heapBytes != 0 : account.requests < 0) {
+            throw new IllegalStateException(account.requests + " requests of " + account.link() + " use " + account.heapBytes + " bytes");
+        }
     }
 
     /** Changes the estimated heap use of the responses to queued reads. */

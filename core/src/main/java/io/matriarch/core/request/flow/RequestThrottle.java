@@ -5,7 +5,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.request.ThrottleFigures;
 import io.matriarch.core.request.ThrottleRules;
 import io.matriarch.wire.client.OpCode;
-import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ public final class RequestThrottle {
     private final ThrottleRules rules;
 
     /** Connections whose next request is a throttled write, in the order in which they will be served. */
-    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private final FairQueue<Turn> waiting = new FairQueue<>();
 
     private int inFlight;
     private long largeBytes;
@@ -72,7 +71,7 @@ public final class RequestThrottle {
         }
         if (!turn.isWaiting) {
             turn.isWaiting = true;
-            waiting.add(turn);
+            waiting.add(turn, 1);
             waits++;
         }
         return true;
@@ -80,7 +79,7 @@ public final class RequestThrottle {
 
     /** Returns the next connection that may forward a write, or null if none is waiting or the limit is still reached. */
     public @Nullable LinkId next() {
-        Turn turn = isFull() ? null : waiting.poll();
+        Turn turn = isFull() ? null : waiting.poll(any -> true);
         if (turn == null) {
             return null;
         }

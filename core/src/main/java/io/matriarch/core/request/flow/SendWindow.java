@@ -1,5 +1,6 @@
 package io.matriarch.core.request.flow;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.request.ClientQueueLimits;
@@ -34,7 +35,7 @@ public final class SendWindow {
     private final ClientQueueLimits bounds;
     private final ConnectionTurns turns;
     private final OutputMemory memory;
-    private final OutputQueue waiting = new OutputQueue();
+    private final FairQueue<ConnectionOutput> waiting = new FairQueue<>();
     private final EffectSink out;
 
     /** Oldest first. Only the oldest advances. */
@@ -67,7 +68,7 @@ public final class SendWindow {
         return memory;
     }
 
-    public OutputQueue waiting() {
+    public FairQueue<ConnectionOutput> waiting() {
         return waiting;
     }
 
@@ -76,10 +77,9 @@ public final class SendWindow {
     /** Whether all but the smallest output must be admitted, and windows are small. */
     public boolean isScarce() {
         long limitBytes = memory.limitBytes();
-        OutputQueue.Waiter first = waiting.first();
         return memory.responseBytes() >= Math.min(bounds.unreadBytesInAll(), limitBytes / 4)
                 || memory.usedBytes() >= limitBytes / 2
-                || (first != null && memory.missingBytes(first.cost().heapBytes()) > 0);
+                || (!waiting.isEmpty() && waiting.peek(next -> memory.missingBytes(next.wanted().heapBytes()) > 0) != null);
     }
 
     /** Whether output of this cost may be built now. If not, {@link #taken} or {@link #nextWaiting} triggers the retry. */
@@ -91,7 +91,13 @@ public final class SendWindow {
         }
         boolean isWoken = output == woken;
         woken = isWoken ? null : woken;
-        return (isWoken && fits(cost)) || waiting.admit(output, cost, fits(cost));
+        output.setWanted(cost);
+        if ((isWoken && fits(cost)) || waiting.admit(output, cost.weight(), next -> fits(next.wanted()))) {
+            output.setWanted(null);
+            return true;
+        }
+        memory.overload().add(Overload.RESPONSE_DELAYED);
+        return false;
     }
 
     private boolean fits(ReadCost cost) {
@@ -110,13 +116,10 @@ public final class SendWindow {
      *
      * @param currentCost gives the cost of a waiter, which falls when another read has built the same list
      */
-    public @Nullable ConnectionOutput nextWaiting(Function<OutputQueue.Waiter, ReadCost> currentCost) {
-        OutputQueue.Waiter first = waiting.first();
-        woken = null;
-        if (first != null && (fits(first.cost()) || fits(currentCost.apply(first)))) {
-            woken = first.output();
-            waiting.remove(first.output());
-            waiting.served(first.cost());
+    public @Nullable ConnectionOutput nextWaiting(Function<ConnectionOutput, ReadCost> currentCost) {
+        woken = waiting.isEmpty() ? null : waiting.poll(next -> fits(next.wanted()) || fits(currentCost.apply(next)));
+        if (woken != null) {
+            woken.setWanted(null);
         }
         return woken;
     }
@@ -258,6 +261,7 @@ public final class SendWindow {
         }
         turns.drop(output);
         waiting.remove(output);
+output.setWanted(null);
         memory.charge(output, -output.unread().discard(memory.shared()));
         while (output.hasUnsent()) {
             release(output);

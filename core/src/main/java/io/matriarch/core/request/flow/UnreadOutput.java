@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnreadOutput {
     /** A client that takes longer to read its window is a slow reader. */
-    public static final int SLOW_MILLIS = 800;
+    static final int SLOW_MILLIS = 800;
 
     /** The host repeats its report of a stall within this time. */
     private static final int STALL_REPORT_MILLIS = 1200;
@@ -72,22 +72,17 @@ public final class UnreadOutput {
         return awaitedBytes + sentBytes < windowBytes && !isSlowReader;
     }
 
-    /** Handles the notification. Returns the heap use that no longer counts. */
-    long taken(SharedBuffers shared) {
-        isSlowReader &= awaitedSince != null;
-        return forgetAwaited(shared);
-    }
 
     /** Releases all pins. Returns the heap use that no longer counts. */
     long discard(SharedBuffers shared) {
-        long heapBytes = forgetAwaited(shared);
+        long heapBytes = taken(shared);
         shared.unpin(sentPins);
         sentPins = List.of();
         return heapBytes;
     }
 
-    /** Output below the mark counts only while a notification is pending. */
-    private long forgetAwaited(SharedBuffers shared) {
+    /** Handles the notification. Returns the heap use that no longer counts, which includes the output below the mark. */
+    long taken(SharedBuffers shared) {
         if (!isAwaited()) {
             return 0;
         }
@@ -96,6 +91,7 @@ public final class UnreadOutput {
         awaitedBytes = 0;
         awaitedSince = null;
         stalledAt = null;
+isSlowReader = false;
         return awaitedHeapBytes + sentHeapBytes;
     }
 
@@ -107,19 +103,15 @@ public final class UnreadOutput {
     // --- reading speed -------------------------------------------------------------------------------------------
 
     /** Starts to time the pending notification, and marks the client as a slow reader if it is late. */
-    public void scan(Now now) {
+    void scan(Now now) {
         if (isAwaited()) {
             awaitedSince = awaitedSince == null ? now : awaitedSince;
-            isSlowReader |= isBehind(now);
+            isSlowReader = awaitedMillis(now) >= SLOW_MILLIS;
         }
     }
 
-    /** Treats the client as a slow reader until it has read one window quickly. */
-    public void assumeSlowReader() {
-        isSlowReader = true;
-    }
 
-    /** Whether the client took long to read its last window. */
+    /** Whether the client was late with its current window at the last scan. */
     public boolean isSlowReader() {
         return isSlowReader;
     }
@@ -129,9 +121,6 @@ public final class UnreadOutput {
         return awaitedSince == null ? 0 : now.millisSince(awaitedSince.nanos());
     }
 
-    public boolean isBehind(Now now) {
-        return awaitedMillis(now) >= SLOW_MILLIS;
-    }
 
     /** Handles the host's report that the client reads nothing. */
     public void stalled(Now now) {

@@ -1,5 +1,7 @@
 package io.matriarch.core.request.service;
 
+import io.matriarch.core.request.connection.RequestAdmission;
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
@@ -83,6 +85,8 @@ public final class ClientService {
         // Flow control.
         RequestBacklog backlog = new RequestBacklog(config.bounds(), out);
         RequestThrottle throttle = backlog.throttle();
+RequestAdmission admission = new RequestAdmission(database.memory().ledger(), backlog, out);
+OverloadLog overload = database.memory().overload();
         OutputMemory outputMemory = new OutputMemory(database.memory().ledger());
         SendWindow window = new SendWindow(config.bounds(), outputMemory, out);
 
@@ -90,12 +94,12 @@ public final class ClientService {
         OrphanedWrites orphans = new OrphanedWrites();
         output = new ClientOutput(out, window);
         sessions = new ClientSessions(config, database, out);
-        connections = new ClientConnections(watches, orphans, backlog, window, out);
+        connections = new ClientConnections(watches, orphans, admission, window, overload, out);
         blocked = new BlockedSessions(sessions, connections);
         Handshakes handshakes =
                 new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
         ClientAuthenticator authenticator = new ClientAuthenticator(config.authentication(), connections, out, output);
-        ConnectionTimeouts timeouts = new ConnectionTimeouts(config, serving, connections, sessions);
+        ConnectionTimeouts timeouts = new ConnectionTimeouts(config, serving, connections, sessions, overload, out);
         Evictions evictions = new Evictions(connections, sessions, serving, watches, window);
         ClientMemory memory = new ClientMemory(database, connections, watches, window, evictions);
 
@@ -138,6 +142,16 @@ public final class ClientService {
     /** Handles an event that comes from a client or concerns only one client. */
     public void take(Now now, Event.OfClient event) {
         events.take(now, event);
+    }
+
+    /** Returns the heap use of the complete requests that the host may deliver without {@link Event.RequestArriving}. */
+    public long requestCreditBytes() {
+        return connections.admission().creditBytes();
+    }
+
+    /** Returns the heap use of the requests that are admitted and not answered. */
+    public long requestBytes() {
+        return connections.admission().usedBytes();
     }
 
     /** Handles a new client connection. */

@@ -66,8 +66,8 @@ final class ConnectionEvents {
             memory.closedByHost(now, evicted.link());
         } else if (event instanceof Event.ClientStalled stalled) {
             memory.stalled(now, stalled);
-        } else if (event instanceof Event.ClientDelayed delayed) {
-            delayed(now, connections.get(delayed.link()));
+        } else if (event instanceof Event.RequestArriving request) {
+arriving(now, request);
         }
     }
 
@@ -81,9 +81,14 @@ final class ConnectionEvents {
 
     void clientFrame(Now now, LinkId id, Bytes frame) {
         ClientConnection link = connections.get(id);
-        if (link == null || link.isClosing()) {
-            return;
-        }
+        if (link == null) {
+return;
+}
+startDeadline(now, link);
+connections.admission().received(link);
+if (link.isClosing()) {
+return;
+}
         output.received(link, now);
         timeouts.noteEndOfLease(now);
         if (link.isEstablished()) {
@@ -110,6 +115,9 @@ final class ConnectionEvents {
         if (link == null) {
             return false;
         }
+        if (!link.requests().hasUnresolved() && !link.output().isWaitingForOthers() && link.isOutputBlocked()) {
+            link.timers().answered(now); // the client has only waited for itself
+        }
         output.window().taken(link.output());
         sessions.recordActivity(now, link);
         intake.takeHeld(now, link);
@@ -128,10 +136,18 @@ final class ConnectionEvents {
         }
     }
 
-    /** Keeps a session alive while the host does not read its requests. */
-    private void delayed(Now now, @Nullable ClientConnection link) {
-        if (link != null && serving.serves(now, link)) {
-            sessions.recordActivity(now, link);
+    private void arriving(Now now, Event.RequestArriving request) {
+        ClientConnection link = connections.get(request.link());
+        if (link != null) {
+            startDeadline(now, link);
+            connections.admission().arriving(now, link, request);
+            memory.enforce(now);
+        }
+    }
+
+    private void startDeadline(Now now, ClientConnection link) {
+        if (!connections.admission().hasRequest(link)) {
+            link.timers().startWaiting(now);
         }
     }
 }

@@ -55,7 +55,8 @@ final class FrameIntake {
         } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
-            window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
+            link.timers().sentPing(now);
+window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
         } else {
             if (!serving.serves(now, link) && !link.requests().hasHeld() && link.isConnecting()) {
                 link.timers().startHolding(now);
@@ -132,6 +133,7 @@ final class FrameIntake {
             proceed(now, link, held.frame(), held.receivedNanos());
         }
         link.requests().resumeIfDrained();
+connections.admission().retry(now, link);
     }
 
     /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */

@@ -1,5 +1,6 @@
 package io.matriarch.core.request.service;
 
+import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.acl.AccessControl;
@@ -7,7 +8,6 @@ import io.matriarch.core.request.connection.ClientConnection;
 import io.matriarch.core.request.connection.ClientConnections;
 import io.matriarch.core.request.connection.ClientOutput;
 import io.matriarch.core.request.connection.QueuedRequest;
-import io.matriarch.core.request.flow.OutputQueue;
 import io.matriarch.core.request.flow.ReadCost;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.keeper.KeeperReads;
@@ -185,13 +185,13 @@ final class Responder {
     }
 
     /** Estimates again what a waiting connection needs, if that is a list of children. */
-    ReadCost currentCost(OutputQueue.Waiter waiter) {
-        ClientConnection link = connections.get(waiter.output().id());
+    ReadCost currentCost(ConnectionOutput waiter) {
+        ClientConnection link = connections.get(waiter.id());
         if (link == null || link.output().hasUnsent() || !link.requests().hasQueued()) {
-            return waiter.cost();
+            return waiter.wanted();
         }
         QueuedRequest next = link.requests().first();
-        return next.request() instanceof Request.GetChildren ? costOf(next) : waiter.cost();
+        return next.request() instanceof Request.GetChildren ? costOf(next) : waiter.wanted();
     }
 
     private ReadCost costOf(QueuedRequest request) {

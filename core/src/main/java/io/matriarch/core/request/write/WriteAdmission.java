@@ -117,7 +117,7 @@ final class WriteAdmission {
 
     /** Proposals borrow idle output memory, because all servers together forward more than the share before they slow their clients down. */
     private long limitBytes(long outputBytes) {
-        return shareBytes() + Math.max(0, limits.ledger().limitBytes(HeapLedger.Buffer.OUTPUT) / 4 * 3 - outputBytes);
+        return shareBytes() + limits.ledger().spareBytes(outputBytes);
     }
 
     /** Returns OK or the error for a new session when there are {@code sessions} already. */

@@ -217,15 +217,6 @@ class OutputOverloadTest {
                 .containsExactly(false, true);
     }
 
-    @Test
-    void aClientThatTheHostDoesNotReadIsNotSilent() {
-        TestClient silent = server.connected();
-        run(6000);
-        server.clientService.take(server.now(), new Event.ClientDelayed(owner.link));
-        run(6000);
-
-        assertThat(List.of(owner, silent)).map(this::isClosed).containsExactly(false, true);
-    }
 
     @Test
     void acceptedWatchesSurviveAGrowingTreeAndANewcomer() {

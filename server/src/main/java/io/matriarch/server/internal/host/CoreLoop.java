@@ -69,6 +69,9 @@ final class CoreLoop implements EventQueue {
     private boolean isStopped;
     private boolean isHolding;
     private long lastLink;
+/** The credit for requests at the end of the last batch, less what was delivered since. */
+private long requestCreditBytes;
+
 
     private long steppedNanos;
 
@@ -211,6 +214,15 @@ final class CoreLoop implements EventQueue {
     }
 
     @Override
+    public boolean takeRequestCredit(long heapBytes) {
+        if (heapBytes > requestCreditBytes) {
+            return false;
+        }
+        requestCreditBytes -= heapBytes;
+        return true;
+    }
+
+    @Override
     public long steppedNanos() {
         return steppedNanos;
     }
@@ -271,8 +283,9 @@ final class CoreLoop implements EventQueue {
             }
             event = events.poll();
         }
-        if (!isStopped) {
-            arm(stepped.deadlineNanos());
+        requestCreditBytes = stepped.requestCreditBytes();
+if (!isStopped) {
+arm(stepped.deadlineNanos());
         }
         notifyIfServing();
     }

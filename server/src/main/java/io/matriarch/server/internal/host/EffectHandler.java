@@ -118,6 +118,21 @@ final class EffectHandler implements Effect.Handler {
     }
 
     @Override
+    public void on(Effect.AdmitRequest effect) {
+        if (links.get(effect.link()) instanceof ClientLink client) {
+            client.admit();
+        }
+    }
+
+    @Override
+    public void on(Effect.KeepAlive effect) {
+        if (links.get(effect.link()) instanceof ClientLink client) {
+            client.keepAlive();
+        }
+    }
+
+
+    @Override
     public void on(Effect.JudgeProof effect) {
         if (links.get(effect.link()) instanceof ClientLink client) {
             client.judge(effect);
