@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.log;
 
+import java.util.List;
+import java.util.ArrayList;
 import static io.matriarch.core.peer.Entries.entries;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +26,7 @@ class RecentCommitsTest {
     void theNewestEntriesAreKeptAndTheBasePrecedesThem() {
         RecentCommits window = new RecentCommits(Zxid.ZERO, 2, isPinned -> Long.MAX_VALUE);
         entries(1, 1, 5).forEach(window::add);
-        assertThat(window.between(Zxid.ZERO, z(1, 5))).isEqualTo(entries(1, 4, 5));
+        assertThat(between(window, Zxid.ZERO, z(1, 5))).isEqualTo(entries(1, 4, 5));
         assertThat(window.floor(z(1, 3))).isEqualTo(z(1, 3));
         assertThat(window.floor(z(1, 2))).isNull();
     }
@@ -35,7 +37,7 @@ class RecentCommitsTest {
         entries(1, 1, 6).forEach(window::add);
         for (int after = 0; after <= 7; after++) {
             for (int upTo = 0; upTo <= 7; upTo++) {
-                assertThat(window.between(z(1, after), z(1, upTo)))
+                assertThat(between(window, z(1, after), z(1, upTo)))
                         .as("(%d, %d]", after, upTo)
                         .isEqualTo(entries(1, Math.max(after + 1, 3), Math.min(upTo, 6)));
             }
@@ -56,10 +58,8 @@ class RecentCommitsTest {
         window.pin();
         addThree(window, 1);
         window.unpin();
-        assertThat(window.isPinned()).isTrue();
         assertThat(window.base()).isEqualTo(Zxid.ZERO);
         window.unpin();
-        assertThat(window.isPinned()).isFalse();
         assertThat(window.base()).isEqualTo(z(1, 2));
     }
 
@@ -70,5 +70,11 @@ class RecentCommitsTest {
         window.pin();
         addThree(window, 10_000);
         assertThat(window.base()).isEqualTo(z(1, evicted));
+    }
+
+    private static List<LogEntry> between(RecentCommits window, Zxid after, Zxid upTo) {
+        List<LogEntry> visited = new ArrayList<>();
+        window.visitAfter(after, entry -> !entry.zxid().isAfter(upTo) && visited.add(entry));
+        return visited;
     }
 }
