@@ -102,7 +102,8 @@ final class ReplicationLag {
     }
 
     void drop(LearnerLink link, String reason) {
-        zab.report(Overload.LEARNER_DROPPED, link.sid.value(), () -> "Disconnecting " + describe(link) + ", the slowest peer: " + reason
+        String action = link.isActive() ? "Disconnecting " : "Restarting the synchronization of ";
+zab.report(Overload.LEARNER_DROPPED, link.sid.value(), () -> action + describe(link) + ", the slowest peer: " + reason
                 + ". It rejoins when it can keep up. Check its CPU, disk and network.");
         links.drop(link, "too slow: " + reason);
     }
