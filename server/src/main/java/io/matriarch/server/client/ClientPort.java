@@ -38,7 +38,6 @@ import io.matriarch.wire.election.HostPort;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -85,7 +84,6 @@ public final class ClientPort {
     private final RequestReader.ReadAhead readAhead = new RequestReader.ReadAhead(this::bufferBytes);
     private final LoadProfiler profiler;
     private final Executor nextTurn;
-    private final EventLoop loop;
     private final ClosingOutput closingOutput = new ClosingOutput(this::ledger);
 
     /** The ledger of an empty server until the core has started, and then the core's. */
@@ -147,7 +145,6 @@ public final class ClientPort {
         this.touched = touched;
         this.config = config;
         this.answers = answers;
-        this.loop = transport.loop();
         this.ledger = new HeapLedger(config.memory(), () -> 0);
         this.connections = new ConnectedClients(config, this::ledger);
         this.words = new FourLetterWordHandler(config, answers, transport.loop());

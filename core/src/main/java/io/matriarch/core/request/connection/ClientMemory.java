@@ -98,7 +98,7 @@ admission.admitQueued(now);
             }
         }
         admission.scan(now, SCAN_MILLIS / 2);
-        for (ClientConnection slow = admission.reclaim(); slow != null; slow = admission.reclaim()) {
+        for (ClientConnection slow = admission.reclaim(now, connections.all()); slow != null; slow = admission.reclaim(now, connections.all())) {
             evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
             evictions.complete(now);
         }

@@ -1,5 +1,9 @@
 package io.matriarch.core.request.connection;
 
+import java.util.List;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.Collection;
 import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.request.flow.RequestBacklog;
 import io.matriarch.core.database.Overload;
@@ -235,8 +239,25 @@ public final class RequestAdmission {
 
     /** Moves slow requests out of the pool. Returns the slow client that must be disconnected to make more room, or null. */
     @Nullable
-    ClientConnection reclaim() {
-        long spareBytes = ledger.spareBytes(ledger.openOutputBytes() + ledger.hostOutputBytes());
+    ClientConnection reclaim(Now now, Collection<ClientConnection> links) {
+        ClientConnection sender = reclaimFromSenders();
+        if (sender != null || queue.isEmpty()) {
+            return sender;
+        }
+        Arrival blocked = queue.peek(next -> isSlowReader(overdrawn[next.overdraft()]));
+        if (blocked != null) {
+            return overdrawn[blocked.overdraft()];
+        }
+        List<ClientConnection> stalled = links.stream().filter(link -> isSlowReader(link) && link.output().unread().isStalled(now)).toList();
+        return stalled.stream().mapToLong(this::heldBytes).sum() > limitBytes() / 2
+                ? Collections.max(stalled, Comparator.comparingLong(this::heldBytes))
+                : null;
+    }
+
+    private @Nullable ClientConnection reclaimFromSenders() {
+        // Borrowers that have completed still hold their memory.
+        long excessBytes = Math.max(0, backlog.heapBytes() - 2 * limitBytes());
+        long spareBytes = ledger.spareBytes(ledger.openOutputBytes() + ledger.hostOutputBytes() + excessBytes);
         boolean isShort = borrowedBytes > spareBytes;
         // The oldest borrower may finish, so that slow senders that retry do not displace each other forever.
         boolean sparesOldest = !isShort;
@@ -258,11 +279,7 @@ public final class RequestAdmission {
                 largest = arrival;
             }
         }
-        if (isShort && largest != null) {
-            return largest.link;
-        }
-        Arrival blocked = queue.peek(next -> isSlowReader(overdrawn[next.overdraft()]));
-        return blocked == null ? null : overdrawn[blocked.overdraft()];
+        return isShort && largest != null ? largest.link : null;
     }
 
     private static boolean isSlowReader(@Nullable ClientConnection link) {

@@ -25,6 +25,8 @@ final class ActiveLearner implements LearnerState {
     boolean owesAck;
 
     long owesSinceNanos;
+    /** Whether the learner lacked a commit of half a tick before when {@link ReplicationLag} last checked. */
+boolean isBehind;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
 

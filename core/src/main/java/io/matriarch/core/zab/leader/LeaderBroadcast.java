@@ -379,10 +379,12 @@ pacer.advance();
     /** Starts a ping round and renews the sessions of this server's own clients. Called every half tick. */
     @Override
     public void ping() {
+if (!isRetired) {
 lag.check();
 lag.reportSlowCommit(commitment::describeAwaited);
 links.copy().forEach(synchronization::reconsider);
-        treeLimits.apply();
+}
+treeLimits.apply();
         KeeperSurvey.refresh(zab, links);
         touchOwn();
         // A request that waits for the next epoch may still belong to a closed session.

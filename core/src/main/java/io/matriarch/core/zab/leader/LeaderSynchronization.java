@@ -303,6 +303,12 @@ return bytesOf(first) / first.size() * (first.size() + rest);
 
     /** Sends the rest of the history, followed by NEWLEADER. */
     private void finish(LearnerLink link, LearnerState.Synchronizing sync, String how) {
+        sendPass(link, sync, upTo());
+        link.feed.whenSent(() -> sendNewLeader(link, sync, how));
+    }
+
+    /** NEWLEADER follows the commits that have arrived during the first pass, and waits for no later ones. */
+    private void sendNewLeader(LearnerLink link, LearnerState.Synchronizing sync, String how) {
         Zxid upTo = upTo();
         sendPass(link, sync, upTo);
         sync.newLeader = Zxid.of(epoch, 0);

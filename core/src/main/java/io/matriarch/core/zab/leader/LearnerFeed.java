@@ -26,6 +26,8 @@ import java.util.ArrayDeque;
 final class LearnerFeed {
     /** The socket's own buffer keeps the connection busy between two windows. */
     private static final int WINDOW_BYTES = 512 << 10;
+    /** Behind this many items, a newer PING replaces an older one. Syncs can start thousands of rounds a second. */
+private static final int PING_ITEMS = 64;
 
     private sealed interface Item permits Packet, Range, Snapshot {}
 
@@ -58,6 +60,8 @@ final class LearnerFeed {
     private boolean isWindowFull;
     private boolean isPaused;
     private @Nullable Runnable whenSent;
+/** The PING that joins the queue when that advances. */
+private @Nullable QuorumPacket latePing;
 
     LearnerFeed(LearnerLink link, History history, EffectSink out) {
         this.link = link;
@@ -113,8 +117,10 @@ final class LearnerFeed {
             Range open = (Range) queue.removeLast();
             Zxid zxid = new Zxid(packet.zxid());
             queue.addLast(isEntry ? new Range(zxid, open.committed, null) : new Range(open.through, zxid, null));
-        } else {
-            add(new Packet(packet));
+        } else if (packet.type() == PacketType.PING && queue.size() >= PING_ITEMS) {
+latePing = packet;
+} else {
+add(new Packet(packet));
         }
     }
 
@@ -186,7 +192,11 @@ reader.reset();
     /** Sends as much of the queue as the window and the log allow. */
     void advance() {
         while (!queue.isEmpty() && complete(queue.getFirst())) {
-            removeFirst();
+if (latePing != null) {
+add(new Packet(latePing));
+latePing = null;
+}
+removeFirst();
         }
         Runnable action = whenSent;
         if (action != null && queue.isEmpty()) {

@@ -39,7 +39,7 @@ public final class PreferredLeader {
         return successors
                 .ableToLead(null)
                 .filter(learner -> learner.link.standing().rank() > standing.rank())
-                .filter(learner -> now.millisSince(learner.sinceNanos) >= stableMillis)
+                .filter(learner -> !learner.isBehind && now.millisSince(learner.sinceNanos) >= stableMillis)
                 .max(Successors.BEST)
                 .map(learner -> learner.link.sid)
                 .orElse(null);

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import java.util.Objects;
 import io.matriarch.wire.Zxid;
 import io.matriarch.core.zab.role.ZabContext;
 import java.util.function.Supplier;
@@ -12,11 +13,11 @@ import io.matriarch.core.tree.FrozenTree;
 import java.util.ArrayList;
 /** Reports the servers that are behind, and disconnects the learners that cannot keep up. No write waits for a learner (ZAB-R36). */
 final class ReplicationLag {
-    /** The limit of the pings and responses that wait in one feed between its transactions. */
+    /** The limit of the responses that wait in one feed between its transactions. */
     private static final int MAX_QUEUED = 20_000;
 
     /** The end of the history at one check. */
-    private record Mark(long nanos, Zxid logged, Zxid committed) {}
+    private record Mark(long nanos, Zxid logged, Zxid committed, long appliedBytes) {}
 
     private final ZabContext zab;
     private final History history;
@@ -32,7 +33,7 @@ final class ReplicationLag {
 
     /** Called every half tick. */
     void check() {
-        marks.add(new Mark(zab.now().nanos(), history.lastLogged(), history.lastCommitted()));
+        marks.add(new Mark(zab.now().nanos(), history.lastLogged(), history.lastCommitted(), history.appliedBytes()));
         while (marks.size() > 1 && zab.now().millisSince(marks.get(1).nanos) > zab.limits().syncMillis()) {
             marks.remove(0);
         }
@@ -47,14 +48,24 @@ final class ReplicationLag {
         }
     }
 
-    /** A member that is far behind must not serve clients. A backup has none, and needs every transaction. */
+    /**
+     * A member that is far behind must not serve clients. A backup has none, and needs every transaction. A follower that the quorum needs
+     * stays, unless a snapshot lets the writes resume sooner.
+     */
     private void check(ActiveLearner learner) {
         LearnerLink link = learner.link;
         Zxid position = link.isObserver ? link.feed.sent() : learner.ackedThrough;
-        long millis = millisSince(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
-        if (millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
-            drop(link, "it is " + millis + " ms behind, more than syncLimit");
-        } else if (millis >= zab.limits().tickMillis()) {
+        Mark missed = oldest(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
+        long millis = zab.now().millisSince(missed.nanos);
+learner.isBehind = millis > 0;
+        if (millis < zab.limits().tickMillis()) {
+            return;
+        }
+        if (isNeeded(link)
+                ? LeaderSynchronization.isSnapshotCheaper(history, history.appliedBytes() - missed.appliedBytes)
+                : millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
+            drop(link, "it is " + millis + " ms behind");
+        } else {
             zab.report(Overload.LEARNER_BEHIND, link.sid.value(), () -> "Replication to " + describe(link) + " is at least "
                     + millis + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
         }
@@ -67,13 +78,12 @@ final class ReplicationLag {
                 || !LeaderSynchronization.isSnapshotCheaper(history, lackingBytes(link, sync))) {
             return false;
         }
-        boolean isNeeded = !link.isObserver && !links.isQuorumWith(follower -> true);
         boolean isSlower = history.appliedBytes() - pass.appliedBytes() > link.feed.sentBytes() - pass.sentBytes();
-        return isNeeded || (isSlower && zab.now().millisSince(pass.startNanos()) > zab.limits().syncMillis());
+        return isNeeded(link) || (isSlower && zab.now().millisSince(pass.startNanos()) > zab.limits().syncMillis());
     }
 
     private long lackingBytes(LearnerLink link, LearnerState.Synchronizing sync) {
-        return history.appliedBytes() - sync.appliedBytesBefore - link.feed.sentBytes();
+        return history.appliedBytes() - Math.min(Objects.requireNonNull(sync.pass).appliedBytes(), sync.appliedBytesBefore + link.feed.sentBytes());
     }
 
     /** Disconnects the learners whose snapshots keep too much overwritten data in memory. Called after each commit. */
@@ -91,14 +101,19 @@ final class ReplicationLag {
 
     /** Reports a proposal that was already uncommitted at the previous {@link #check}. {@code awaited} says who has not stored it. */
     void reportSlowCommit(Supplier<String> awaited) {
-        long millis = millisSince(mark -> mark.logged.isAfter(history.lastCommitted()));
+        long millis = zab.now().millisSince(oldest(mark -> mark.logged.isAfter(history.lastCommitted())).nanos);
         if (millis > 0 && history.pendingCount() > 0) {
             zab.report(Overload.COMMIT_DELAYED, 0, () -> "Writes have waited at least " + millis + " ms for " + awaited.get() + ".");
         }
     }
 
-    private long millisSince(Predicate<Mark> first) {
-        return marks.stream().filter(first).findFirst().map(mark -> zab.now().millisSince(mark.nanos)).orElse(0L);
+    /** Returns the mark of the current check if none passes the test. */
+    private Mark oldest(Predicate<Mark> test) {
+        return marks.stream().filter(test).findFirst().orElse(marks.get(marks.size() - 1));
+    }
+
+    private boolean isNeeded(LearnerLink link) {
+        return zab.verifier().isVoter(link.sid) && !link.isObserver && !links.isQuorumWith(other -> other.link != link);
     }
 
     void drop(LearnerLink link, String reason) {

@@ -360,7 +360,7 @@ public final class History {
     public void release(Now now) {
         isReleased = true;
         pending.clear();
-        recentCommits = newWindow(lastLogged);
+        recentCommits = newWindow(lastLogged).withPinsOf(recentCommits);
         takeTree(now, TreeOutline.of(tree()));
     }
 
@@ -438,7 +438,7 @@ public final class History {
         }
         pending.clear();
         takeTree(now, newTree);
-        recentCommits = newWindow(zxid);
+        recentCommits = newWindow(zxid).withPinsOf(recentCommits);
         lastLogged = zxid;
         lastInTree = zxid;
         lastCommitted = zxid;

@@ -73,6 +73,12 @@ public final class RecentCommits {
     }
 
 
+    /** Takes over the pins of the window that this one replaces. */
+    RecentCommits withPinsOf(RecentCommits replaced) {
+        pins = replaced.pins;
+        return this;
+    }
+
     public void unpin() {
         pins--;
         trim();
