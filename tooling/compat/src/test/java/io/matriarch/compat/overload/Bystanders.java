@@ -32,6 +32,7 @@ final class Bystanders {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private long slowestMillis;
     private String slowestRequest = "none";
+    private long largeCloseMillis;
 
     Bystanders(Trial trial) {
         this.trial = trial;
@@ -84,6 +85,11 @@ final class Bystanders {
 
     synchronized String slowestRequest() {
         return slowestRequest;
+    }
+
+    /** Returns the highest latency during a {@link LargeClose}, which {@link #slowestMillis} excludes. */
+    synchronized long largeCloseMillis() {
+        return largeCloseMillis;
     }
 
     private void restartLeader(InetSocketAddress server, String election, Deque<PipelineClient> candidates)
@@ -141,7 +147,9 @@ final class Bystanders {
     }
 
     private synchronized void recordLatency(String request, long millis) {
-        if (millis > slowestMillis) {
+        if (trial.phase().equals(LargeClose.PHASE)) {
+            largeCloseMillis = Math.max(largeCloseMillis, millis);
+        } else if (millis > slowestMillis) {
             slowestMillis = millis;
             slowestRequest = request;
         }

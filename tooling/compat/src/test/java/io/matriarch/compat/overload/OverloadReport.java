@@ -39,16 +39,21 @@ final class OverloadReport {
                         + control.map(other -> other.completedLoad() ? "completed the load" : "failed")
                                 .orElse("none"),
                 1);
+        LargeClose close = result.largeClose();
+        Verdict closing = close != null && result.hasLateClose() ? close.judge(timing) : Verdict.OK;
         String verdict = "ok";
-        if (!notes.isEmpty() || timing.exceedsBoundWithoutStarvation()) {
+        if (!notes.isEmpty() || timing.exceedsBoundWithoutStarvation() || closing == Verdict.FAILED) {
             verdict = "FAILED";
             failed.add(result.seed());
-        } else if (timing.exceedsBound()) {
+        } else if (timing.exceedsBound() || closing == Verdict.INCONCLUSIVE) {
             verdict = "STARVED";
             inconclusive.add(result.seed());
         }
         if (timing.exceedsBound()) {
             notes.add("late: " + timing.slowestRequest());
+        }
+        if (close != null) {
+            notes.add(close.describe());
         }
         if (result.completedLoad()) {
             List<String> limited = result.describe(Outcome.Status.LIMITED);

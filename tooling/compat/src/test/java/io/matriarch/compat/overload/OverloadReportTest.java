@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,38 @@ class OverloadReportTest {
         assertThat(exitCode(result(Outcome.SERVED, true, 5000, 50), List.of())).isEqualTo(1);
     }
 
+    @Test
+    void aLargeCloseMayBlockAsLongAsOnZooKeeper(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("results.jsonl");
+        close(4000, 0, close(4000, 0, null)).appendTo(file);
+
+        assertThat(exitCode(SeedResult.read(file).get(0), List.of())).isZero();
+        assertThat(exitCode(close(2000, 0, null), List.of())).isZero();
+        assertThat(exitCode(close(4001, 0, close(4000, 0, null)), List.of())).isEqualTo(1);
+    }
+
+    @Test
+    void aLargeCloseNeedsACompleteControlAndAnIdleMachine() {
+        SeedResult died = result(Outcome.failed("exited"), true, 0, 0).with(new LargeClose(300_000, 9000, null));
+
+        assertThat(exitCode(close(4000, 0, null), List.of())).isEqualTo(3);
+        assertThat(exitCode(close(4000, 0, died), List.of())).isEqualTo(3);
+        assertThat(exitCode(close(4000, 0, close(5000, 50, null)), List.of())).isEqualTo(3);
+        assertThat(exitCode(close(5000, 50, close(4000, 0, null)), List.of())).isEqualTo(3);
+    }
+
+    @Test
+    void aLargeCloseExcusesNoOtherDelay() {
+        LargeClose excused = new LargeClose(300_000, 4000, close(5000, 0, null));
+
+        assertThat(exitCode(result(Outcome.SERVED, true, 2001, 0).with(excused), List.of()))
+                .isEqualTo(1);
+    }
+
+    private static SeedResult close(long blockedMillis, long otherCpuPercent, @Nullable SeedResult control) {
+        return result(Outcome.SERVED, true, 0, otherCpuPercent).with(new LargeClose(300_000, blockedMillis, control));
+    }
+
     private static int exitCode(SeedResult result, List<SeedResult> controls) {
         OverloadReport report = new OverloadReport(line -> {}, controls);
         report.add(result);
@@ -59,6 +92,7 @@ class OverloadReportTest {
                 completedLoad,
                 Map.of("client", outcome),
                 Map.of(),
-                new SeedResult.Timing(0, latencyMillis, "write", 0, 0, 0, otherCpuPercent));
+                new SeedResult.Timing(0, latencyMillis, "write", 0, 0, 0, otherCpuPercent),
+                null);
     }
 }

@@ -101,6 +101,10 @@ public final class OverloadRun {
                     continue;
                 }
                 SeedResult result = new Trial(scenario, servers, deadline).run();
+                LargeClose close = result.largeClose();
+                if (close != null && result.hasLateClose() && !isControl) {
+                    result = result.with(close.withControl(scenario, directory.resolve("control"), count, deadline));
+                }
                 result.appendTo(results);
                 report.add(result);
             }

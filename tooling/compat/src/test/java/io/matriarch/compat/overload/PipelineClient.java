@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,6 +34,7 @@ final class PipelineClient {
     private static final int BATCH_BYTES = 8192;
 
     private static final int ERROR_AT = 12;
+    private static final int CHILD_COUNT_AT = Reply.HEADER_BYTES + 56;
     private static final int MULTI_HEADER_BYTES = 9;
     private static final int SMALL_SOCKET_BUFFER_BYTES = 16_384;
 
@@ -128,13 +130,21 @@ final class PipelineClient {
     List<String> children(String path) throws IOException {
         connection.send(Requests.list(path));
         lastXid++;
-        JuteReader response = new JuteReader(Bytes.wrap(connection.read()));
+        JuteReader response;
+        do {
+            response = new JuteReader(Bytes.wrap(connection.read()));
+        } while (isKeepAlive(response.readInt()));
         response.seek(ERROR_AT);
         int error = response.readInt();
         if (error != ErrorCode.OK) {
             throw new RejectedException(OpCode.GET_CHILDREN, error);
         }
         return response.readStrings("children");
+    }
+
+    int childCount(String path) throws IOException {
+        call(new Request.Exists(path, false));
+        return start.getInt(CHILD_COUNT_AT);
     }
 
     /** Starts to send requests from another thread, which blocks while the server does not read. */
@@ -248,10 +258,18 @@ final class PipelineClient {
         return session.timeoutMillis() > 0;
     }
 
+    /** Matriarch sends an unrequested ping response to a client that waits for memory. */
+    private boolean isKeepAlive(int xid) {
+        return xid == Reply.XID_PING && !Objects.equals(opcodes.peek(), OpCode.PING);
+    }
+
     /** Reads a frame and returns whether it is an event. */
     private boolean readEvent() throws IOException {
-        int length = connection.readUpTo(start.array(), DISCARDED);
-        start.limit(Math.min(length, start.capacity()));
+        int length;
+        do {
+            length = connection.readUpTo(start.array(), DISCARDED);
+            start.limit(Math.min(length, start.capacity()));
+        } while (isKeepAlive(start.getInt(0)));
         if (start.getInt(0) == Reply.XID_WATCH) {
             events++;
             return true;

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one trial, which is one line of JSON in a results file.
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param completedLoad whether the servers and the bystanders survived until the end of the load
  * @param outcomes the worst outcome of each group of clients
  * @param limits how often each limit was observed by a client or logged
+ * @param largeClose null unless one session owned the whole filling
  */
 record SeedResult(
         long seed,
@@ -23,7 +25,8 @@ record SeedResult(
         boolean completedLoad,
         Map<String, Outcome> outcomes,
         Map<String, Long> limits,
-        Timing timing) {
+        Timing timing,
+        @Nullable LargeClose largeClose) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The bystanders' highest latency, and the state of the machine during the trial. */
@@ -43,7 +46,11 @@ record SeedResult(
 
         /** Returns whether the latency exceeds the bound even without the generator's stall and the CPU share of other processes. */
         boolean exceedsBoundWithoutStarvation() {
-            return (slowestMillis - stallMillis) * (100 - otherCpuPercent) / 100 > BOUND_MILLIS;
+            return withoutStarvation(slowestMillis) > BOUND_MILLIS;
+        }
+
+        long withoutStarvation(long latencyMillis) {
+            return (latencyMillis - stallMillis) * (100 - otherCpuPercent) / 100;
         }
     }
 
@@ -58,6 +65,14 @@ record SeedResult(
     void appendTo(Path file) throws IOException {
         Files.writeString(
                 file, JSON.writeValueAsString(this) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    boolean hasLateClose() {
+        return largeClose != null && largeClose.blockedMillis() > Timing.BOUND_MILLIS;
+    }
+
+    SeedResult with(LargeClose close) {
+        return new SeedResult(seed, servers, scenario, completedLoad, outcomes, limits, timing, close);
     }
 
     /** Describes the clients with this status. */

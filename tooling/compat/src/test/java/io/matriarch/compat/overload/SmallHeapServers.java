@@ -36,6 +36,24 @@ final class SmallHeapServers implements AutoCloseable {
     private EnsembleProcess ensemble;
 
     SmallHeapServers(Path directory, Flavor flavor, int count, List<String> jvmFlags) {
+        this(options(directory, flavor, count, jvmFlags));
+    }
+
+    private SmallHeapServers(EnsembleOptions options) {
+        this.options = options;
+    }
+
+    /**
+     * Returns ZooKeeper servers for a {@link LargeClose}. They need more heap for the same znodes, and a packet limit that fits all
+     * paths. Their time is compared, so they get the optimizing compiler.
+     */
+    static SmallHeapServers forLargeClose(Path directory, int count) {
+        return new SmallHeapServers(options(directory, Flavor.APACHE, count, List.of("-Djute.maxbuffer=" + (128 << 20)))
+                .withHeapMegabytes(1024)
+                .withJvmFlag(Flavor.APACHE, "-XX:TieredStopAtLevel=4"));
+    }
+
+    private static EnsembleOptions options(Path directory, Flavor flavor, int count, List<String> jvmFlags) {
         EnsembleOptions chosen = EnsembleOptions.of(directory, flavor, count)
                 .withHeapMegabytes(128)
                 .withApacheLogLevel("ERROR")
@@ -51,7 +69,7 @@ final class SmallHeapServers implements AutoCloseable {
         for (String flag : jvmFlags) {
             chosen = chosen.withJvmFlag(flag);
         }
-        options = chosen;
+        return chosen;
     }
 
     /** Returns the servers, and starts them if necessary. A change of the leader aborts a trial, so the order stays valid. */

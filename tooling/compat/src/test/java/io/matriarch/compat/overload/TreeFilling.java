@@ -50,12 +50,20 @@ record TreeFilling(int megabytes, Shape shape, int sizeBytes, int znodes, int ba
         return megabytes == FULL;
     }
 
+    /** Returns a filling of exactly {@code count} znodes of this shape. The room that remains is too small for ballast. */
+    TreeFilling withZnodes(int count) {
+        return new TreeFilling(1 + count * (sizeBytes + OVERHEAD_BYTES) / 1_000_000, shape, sizeBytes, count, 1_000_000);
+    }
+
     void fill(ClientGroup group) throws IOException {
         PipelineClient client = group.open();
         String parent = group.path();
         int totalBytes = megabytes * 1_000_000;
         int shaped = Math.min(znodes, totalBytes / (sizeBytes + OVERHEAD_BYTES));
         int ballast = (totalBytes - shaped * (sizeBytes + OVERHEAD_BYTES)) / (ballastBytes + OVERHEAD_BYTES);
+        if (shape == Shape.EPHEMERAL && shaped > 0 && ballast == 0) {
+            group.trial().closeLast(client);
+        }
         try {
             createAll(client, shaped, sizeBytes, i -> shaped(parent, i));
             createAll(

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One run of a scenario: prepare the workloads, fill the tree, apply the load, and drain the tree. */
 final class Trial {
@@ -46,6 +47,8 @@ final class Trial {
     private volatile String phase = "preparation";
     private volatile boolean hasCompletedLoad;
     private volatile boolean isAborted;
+    private volatile @Nullable PipelineClient treeOwner;
+    private volatile int ownedZnodes;
 
     /** {@code deadline} is the longest wait for one response. */
     Trial(Scenario scenario, SmallHeapServers servers, Duration deadline) throws IOException {
@@ -89,10 +92,12 @@ final class Trial {
                 hasCompletedLoad,
                 new TreeMap<>(outcomes),
                 new TreeMap<>(limits),
-                timing);
+                timing,
+                ownedZnodes == 0 ? null : new LargeClose(ownedZnodes, bystanders.largeCloseMillis(), null));
         if (!result.describe(Outcome.Status.FAILED).isEmpty()
                 || !result.describe(Outcome.Status.LIMITED).isEmpty()
-                || timing.exceedsBound()) {
+                || timing.exceedsBound()
+                || result.hasLateClose()) {
             servers.saveLog(scenario.seed(), log);
         }
         cleanUp();
@@ -127,6 +132,12 @@ final class Trial {
             workloadClients.add(client);
         }
         return client;
+    }
+
+    /** Registers the session that owns all znodes of the filling, for a {@link LargeClose}. */
+    void closeLast(PipelineClient owner) {
+        workloadClients.remove(owner);
+        treeOwner = owner;
     }
 
     void report(String client, Outcome outcome) {
@@ -219,9 +230,18 @@ final class Trial {
         enter("closing of sessions");
         hasCompletedLoad = true;
         closeSessions();
+        PipelineClient operator = producer.open();
+        PipelineClient owner = treeOwner;
+        if (owner != null) {
+            // The rounds keep other delays out of this phase, and keep the delay on each follower in it.
+            bystanders.awaitRound();
+            ownedZnodes = operator.childCount(producer.path());
+            enter(LargeClose.PHASE);
+            owner.closeSession();
+            bystanders.awaitRound();
+        }
 
         enter("drain");
-        PipelineClient operator = producer.open();
         TreeDrain.run(operator);
         operator.closeSession();
         bystanders.stop();
