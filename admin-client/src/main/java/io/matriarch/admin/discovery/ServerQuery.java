@@ -10,6 +10,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -35,6 +36,13 @@ final class ServerQuery {
     private final JsonMapper mapper = new JsonMapper();
     private final Network network;
 
+    /** The parts of the response to {@code peer} that a standalone server sends too. */
+    private static final class Details {
+        final List<String> warnings = new ArrayList<>();
+        final Map<String, String> sizes = new TreeMap<>();
+        final List<OverloadCount> overload = new ArrayList<>();
+    }
+
     ServerQuery(Network network) {
         this.network = network;
     }
@@ -42,10 +50,9 @@ final class ServerQuery {
     /** Queries a server. Does not throw: a failure is recorded in the report. */
     ServerReport report(Address address, @Nullable Long sid) {
         try {
-            List<String> warnings = new ArrayList<>();
-            Map<String, String> sizes = new TreeMap<>();
-            ServerReport report = queryPeer(address, warnings, sizes);
-            return report != null ? report : querySrvr(address, sid, warnings, sizes);
+            Details details = new Details();
+            ServerReport report = queryPeer(address, details);
+            return report != null ? report : querySrvr(address, sid, details);
         } catch (IOException e) {
             return ServerReport.unreachable(address, sid, String.valueOf(e.getMessage()));
         }
@@ -53,13 +60,13 @@ final class ServerQuery {
 
     /** Returns the warnings of a Matriarch server; none if it does not respond. */
     List<String> warnings(Address address) {
-        List<String> warnings = new ArrayList<>();
+        Details details = new Details();
         try {
-            ServerReport unused = queryPeer(address, warnings, new TreeMap<>());
+            ServerReport unused = queryPeer(address, details);
         } catch (IOException e) {
             // The caller reports an unreachable server.
         }
-        return warnings;
+        return details.warnings;
     }
 
     /** A server's id and the membership that it knows. */
@@ -127,9 +134,8 @@ final class ServerQuery {
         }
     }
 
-    /** Returns null if the server does not support {@code peer}. Fills {@code warnings} and the tree's {@code sizes} in either case. */
-    private @Nullable ServerReport queryPeer(Address address, List<String> warnings, Map<String, String> sizes)
-            throws IOException {
+    /** Returns null if the server does not support {@code peer}. Fills {@code details} in either case. */
+    private @Nullable ServerReport queryPeer(Address address, Details details) throws IOException {
         long beganNanos = System.nanoTime();
         String answer;
         try {
@@ -144,11 +150,12 @@ final class ServerQuery {
         long tookMicros = (System.nanoTime() - beganNanos) / 1000;
         try {
             JsonNode fields = mapper.readTree(answer);
-            fields.path("warnings").forEach(warning -> warnings.add(warning.asText()));
+            fields.path("warnings").forEach(warning -> details.warnings.add(warning.asText()));
+            fields.path("overload").forEach(count -> addOverload(count.toString(), details));
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
-                sizes.put(name, fields.path(name).asText());
+                details.sizes.put(name, fields.path(name).asText());
             }
             // An older release has the sizes only in its metrics. The leader's are sufficient.
             boolean needsMetrics = !fields.has("znodes") && standing.state() == PeerState.LEADING;
@@ -157,17 +164,28 @@ final class ServerQuery {
                     standing,
                     fields.path("atMicros").asLong() - hereMicros,
                     tookMicros / 2 + 1000,
-                    warnings,
+                    details,
                     keeper(fields),
                     needsMetrics
                             ? tree(queryFields(address, "srvr", ": "), queryFields(address, "mntr", "\t"))
-                            : tree(sizes));
+                            : tree(details.sizes));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
-                    .forEach(line -> warnings.add(line.substring(WARNING_PREFIX.length())));
-            sizes.putAll(lines(answer, ": "));
+                    .forEach(line -> details.warnings.add(line.substring(WARNING_PREFIX.length())));
+            answer.lines()
+                    .filter(line -> line.startsWith(OverloadCount.LINE_PREFIX))
+                    .forEach(line -> addOverload(line.substring(OverloadCount.LINE_PREFIX.length()), details));
+            details.sizes.putAll(lines(answer, ": "));
             return null; // standalone, still starting, or another release
+        }
+    }
+
+    private void addOverload(String json, Details details) {
+        try {
+            details.overload.add((OverloadCount) JsonRecord.of(OverloadCount.class, mapper.readTree(json)));
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            // The server runs another release. The rest of its response is still valid.
         }
     }
 
@@ -187,7 +205,7 @@ final class ServerQuery {
             PeerAnswer standing,
             long aheadMicros,
             long errorMicros,
-            List<String> warnings,
+            Details details,
             ServerReport.@Nullable Keeper keeper,
             @Nullable TreeUsage tree) {
         ServerReport.FsyncLatency fsync = standing.forces() == 0
@@ -207,13 +225,13 @@ final class ServerQuery {
                 standing,
                 aheadMicros,
                 errorMicros,
-                List.copyOf(warnings),
+                List.copyOf(details.warnings),
                 keeper,
-                tree);
+                tree,
+                List.copyOf(details.overload));
     }
 
-    private ServerReport querySrvr(
-            Address address, @Nullable Long sid, List<String> warnings, Map<String, String> sizes) throws IOException {
+    private ServerReport querySrvr(Address address, @Nullable Long sid, Details details) throws IOException {
         Map<String, String> srvrFields = lines(FourLetterWord.send(network, address, "srvr"), ": ");
         Map<String, String> more = queryFields(address, "mntr", "\t");
         Map<String, String> conf = sid == null ? queryFields(address, "conf", "=") : Map.of();
@@ -235,9 +253,10 @@ final class ServerQuery {
                 null,
                 0,
                 0,
-                List.copyOf(warnings),
+                List.copyOf(details.warnings),
                 null,
-                sizes.containsKey("znodes") ? tree(sizes) : tree(srvrFields, more));
+                details.sizes.containsKey("znodes") ? tree(details.sizes) : tree(srvrFields, more),
+                List.copyOf(details.overload));
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {

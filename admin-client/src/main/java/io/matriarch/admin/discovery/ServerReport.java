@@ -2,6 +2,7 @@ package io.matriarch.admin.discovery;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings conditions that the server itself reports, such as low disk space
  * @param keeper the state of ClickHouse Keeper's extensions, or null if it is not reported
  * @param tree the size of the tree, or null if it is not reported
+ * @param overload the causes of overload since the server started; they are not warnings
  */
 public record ServerReport(
         Address address,
@@ -44,7 +46,8 @@ public record ServerReport(
         long errorMicros,
         List<String> warnings,
         @Nullable Keeper keeper,
-        @Nullable TreeUsage tree) {
+        @Nullable TreeUsage tree,
+        List<OverloadCount> overload) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -87,7 +90,8 @@ public record ServerReport(
                 errorMicros,
                 List.of(),
                 null,
-                null);
+                null,
+                List.of());
     }
 
     static ServerReport unreachable(Address address, @Nullable Long sid, String failure) {
@@ -111,7 +115,8 @@ public record ServerReport(
                 errorMicros,
                 warnings,
                 keeper,
-                tree);
+                tree,
+                overload);
     }
 
     public boolean isLeading() {

@@ -129,7 +129,7 @@ public final class EnsembleOverview {
         FaultTolerance tolerance = tolerance();
         ObjectNode root = verdict(HealthSummary.of(ensemble, tolerance, concerns));
         tolerance(root.putObject("seats"), tolerance);
-        root.setAll(new StatusJson().node(ensemble, forecast, concerns));
+        root.setAll(StatusJson.redacted().node(ensemble, forecast, concerns));
         return root;
     }
 

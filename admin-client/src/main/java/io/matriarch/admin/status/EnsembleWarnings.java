@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the warnings for an operator from an ensemble report. Each warning gives the server, the problem and the fix. */
 public final class EnsembleWarnings {
-    /** The median fsync latency above which a warning is given. A slow fsync delays every write. */
+    /** The median fsync latency above which a warning is given. */
     private static final long SLOW_FSYNC_MICROS = 50_000;
 
     private static final long VERY_SLOW_FSYNC_MICROS = 1_000_000;

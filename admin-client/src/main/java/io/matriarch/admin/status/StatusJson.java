@@ -9,6 +9,7 @@ import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.server.internal.BuildInfo;
+import io.matriarch.server.metrics.OverloadCount;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +19,20 @@ import org.jspecify.annotations.Nullable;
 /** Formats an ensemble's status as one JSON object. Zxids are hexadecimal strings. */
 public final class StatusJson {
     private final JsonMapper mapper = new JsonMapper();
+    private final boolean isRedacted;
+
+    public StatusJson() {
+        this(false);
+    }
+
+    private StatusJson(boolean isRedacted) {
+        this.isRedacted = isRedacted;
+    }
+
+    /** Omits the log lines about clients. They can name paths that ACLs hide from a user of the console. */
+    static StatusJson redacted() {
+        return new StatusJson(true);
+    }
 
     public String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         try {
@@ -52,8 +67,7 @@ public final class StatusJson {
         return root;
     }
 
-    private static void server(
-            ObjectNode node, EnsembleReport ensemble, ServerReport server, @Nullable ServerReport leader) {
+    private void server(ObjectNode node, EnsembleReport ensemble, ServerReport server, @Nullable ServerReport leader) {
         node.put("address", server.address().toString());
         node.put("sid", server.sid());
         node.put("member", ensemble.isMember(server));
@@ -80,6 +94,9 @@ public final class StatusJson {
             keeper.flags().forEach(node.putArray("keeperFlags")::add);
             node.put("keeperReason", keeper.reason());
         }
+        for (OverloadCount count : server.overload()) {
+            overload(node.withArrayProperty("overload").addObject(), isRedacted ? count.redacted() : count);
+        }
         PeerAnswer standing = server.standing();
         if (standing != null) {
             node.put("phase", standing.phase());
@@ -92,6 +109,15 @@ public final class StatusJson {
             node.put("clockAheadMicros", server.aheadMicros());
             node.put("clockErrorMicros", server.errorMicros());
         }
+    }
+
+    private static void overload(ObjectNode node, OverloadCount count) {
+        node.put("cause", count.cause());
+        node.put("description", count.description());
+        node.put("count", count.count());
+        node.put("recent", count.isRecent());
+        node.put("routine", count.isRoutine());
+        node.put("line", count.line().isEmpty() ? null : count.line());
     }
 
     private static void version(ObjectNode node, String version) {

@@ -3,6 +3,7 @@ package io.matriarch.admin.discovery;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
@@ -134,6 +135,27 @@ public final class Reports {
                 server.standing(),
                 0,
                 100);
+    }
+
+    public static ServerReport overloaded(ServerReport server, List<OverloadCount> overload) {
+        return new ServerReport(
+                server.address(),
+                server.sid(),
+                null,
+                server.version(),
+                server.role(),
+                server.isServing(),
+                server.epoch(),
+                server.zxid(),
+                server.clients(),
+                server.fsync(),
+                server.standing(),
+                0,
+                100,
+                List.of(),
+                null,
+                null,
+                overload);
     }
 
     private static Address address(long sid) {

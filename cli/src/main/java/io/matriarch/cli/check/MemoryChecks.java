@@ -87,7 +87,8 @@ final class MemoryChecks {
                 each -> ledgerWithLoad(each).treeLimitBytes(),
                 Sizes::requiredMemory,
                 Status.PASSED,
-                "writes that grow the tree fail with BadArguments, and locks have only a small reserve");
+                "writes that grow the tree fail with BadArguments, and locks have only a small reserve"
+                        + (config.isStandalone() ? "" : "; if the leader and a quorum have more heap, this server is left out instead"));
     }
 
     LimitResult listingSize() {

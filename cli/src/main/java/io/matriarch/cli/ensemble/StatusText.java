@@ -12,7 +12,9 @@ import io.matriarch.admin.status.ServerRelease;
 import io.matriarch.admin.status.TreeSummary;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Table;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Escapes;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the ensemble status: a table that fits the terminal, the failover forecast and the warnings. */
+/** Prints the ensemble status: a table that fits the terminal, the failover forecast, any overload and the warnings. */
 final class StatusText {
     /** The total width of the mandatory columns, excluding the server name. */
     private static final int OTHER_COLUMNS = 59;
@@ -58,11 +60,28 @@ final class StatusText {
             out.println();
             printWrapped("", keeper);
         }
+        answered.forEach(this::overload);
         if (!concerns.isEmpty()) {
             out.println();
             concerns.forEach(concern -> printWrapped("WARNING: ", concern));
         }
         out.flush();
+    }
+
+    private void overload(ServerReport server) {
+        List<OverloadCount> counts =
+                server.overload().stream().filter(count -> !count.isRoutine()).toList();
+        if (!counts.isEmpty()) {
+            out.println();
+            printWrapped("", "Overload on " + server.name() + " since it started:");
+        }
+        for (OverloadCount count : counts) {
+            String total = String.format(Locale.ROOT, "%s: %,d", count.description(), count.count());
+            printWrapped("  ", Escapes.printable(total) + (count.isRecent() ? " (latest within a minute)" : ""));
+            if (!count.line().isEmpty()) {
+                printWrapped("    ", Escapes.printable(count.line()));
+            }
+        }
     }
 
     private void table(EnsembleReport ensemble, List<ServerReport> servers, @Nullable ServerReport leader) {

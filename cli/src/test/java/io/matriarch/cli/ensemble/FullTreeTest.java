@@ -53,14 +53,44 @@ class FullTreeTest {
                 assertThat(overview(network, address).path("warnings").toString())
                         .contains("heap");
                 assertThat(FourLetterWord.send(network, address, "mntr"))
-                        .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1");
+                        .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1")
+                        .contains("tree_full_matriarch_overload_events\t1", "client_evicted_matriarch_overload_events\t0");
+                assertThat(status(ensemble)).contains("Overload on", "/more");
+                assertThat(overview(network, address).toString())
+                        .contains("tree_full")
+                        .doesNotContain("/more");
 
                 client.delete("/large", -1);
                 create(client, "/more", 20_000);
-                assertThat(FourLetterWord.send(network, address, "peer")).doesNotContain("heap");
+                assertThat(new EnsembleDiscovery(network, Map.of(address, 1L)).report().servers())
+                        .filteredOn(server -> server.address().equals(address))
+                        .singleElement()
+                        .satisfies(server -> assertThat(server.warnings()).noneMatch(text -> text.contains("heap")));
             } finally {
                 client.close();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aRejectionIsCountedWithoutAWarningOrItsPath(int size) throws Exception {
+        try (TestEnsemble ensemble =
+                TestEnsemble.start(size, config -> config.memory(BUDGET).fourLetterWords(List.of("peer")))) {
+            String leader = ensemble.leader().connectString();
+            Address address = Address.parse(leader);
+            Network network = new Network(null, 10_000);
+            ZooKeeper client = new ZooKeeper(leader, 30_000, event -> {});
+            try {
+                assertThatThrownBy(() -> create(client, "/secret", 200_000))
+                        .isInstanceOf(KeeperException.BadArgumentsException.class);
+            } finally {
+                client.close();
+            }
+
+            assertThat(status(ensemble)).contains("tree was full: 1");
+            assertThat(FourLetterWord.send(network, address, "peer")).doesNotContain("/secret");
+            assertThat(overview(network, address).path("warnings").toString()).doesNotContain("tree");
         }
     }
 

@@ -55,7 +55,15 @@ function rows(data) {
     server.startedMicros ? since(server.startedMicros / 1000) : '–', version(server)]) };
 }
 
-function facts({ lastElection: last, ifLeaderDied: next, leader, tree }) {
+function overload(server) {
+  const counts = (server.overload ?? []).filter((one) => !one.routine);
+  const name = server.sid == null ? server.address : `server ${server.sid}`;
+  return counts.length > 0 && [h('dt', { title: 'Counted since the server started' }, `Overload on ${name}`),
+    h('dd', h('ul', counts.map((one) => h('li', `${capital(one.description)}: ${figure(one.count)}`,
+      one.recent && ' (latest within a minute)', one.line && h('div', h('small', one.line))))))];
+}
+
+function facts({ lastElection: last, ifLeaderDied: next, leader, tree, servers }) {
   const after = next?.medianMicros ? ` in about ${millis(next.medianMicros / 1000)}` : '';
   return h('dl.facts',
     tree && [h('dt', 'Tree size'), h('dd', tree.summary)],
@@ -65,7 +73,8 @@ function facts({ lastElection: last, ifLeaderDied: next, leader, tree }) {
         : `server ${last.leader} became the leader${last.tookMicros == null ? '' : ` ${millis(last.tookMicros / 1000)} later`}`)), '.')],
     next && [h('dt', 'Next leader'), h('dd', next.canLead
       ? `If server ${leader} failed now, server ${next.leader} would take over${after}.`
-      : `If server ${leader} failed now, no leader could be elected.`)]);
+      : `If server ${leader} failed now, no leader could be elected.`)],
+    servers.map(overload));
 }
 
 let minute = 60; // the minute under the cursor, shared by all charts

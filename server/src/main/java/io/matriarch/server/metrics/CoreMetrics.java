@@ -1,9 +1,10 @@
 package io.matriarch.server.metrics;
 
-import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
@@ -67,6 +68,7 @@ final class CoreMetrics {
         metrics.learners(core);
         if (details != null) {
             metrics.memory(details);
+            metrics.overload(details.memory().overload());
             metrics.gauge(
                     "matriarch_lease_wait_ms",
                     "the length of the wait for old leases after a restore, during which no session is created; otherwise 0",
@@ -148,21 +150,34 @@ final class CoreMetrics {
         if (limits.treeLimitBytes() != MemoryBudget.NO_LIMIT) {
             gauge(
                     "matriarch_tree_heap_limit_bytes",
-                    "limit on the tree's heap use; on the leader, that of the smallest member",
+                    "limit on the tree's heap use; on the leader, the highest that it and a connected quorum can hold",
                     ledger.localBytes(limits.treeLimitBytes()));
         }
+    }
+
+    private void overload(OverloadLog log) {
+        List<Family.Sample> samples = new ArrayList<>();
+        for (Overload cause : Overload.values()) {
+            samples.add(new Family.Sample(
+                    Map.of(Metrics.LABEL, OverloadCount.labelOf(cause)), new Family.Amount(log.count(cause))));
+        }
+        families.add(new Family(
+                "matriarch_overload_events",
+                Family.Type.COUNTER,
+                "delays, rejections and disconnections under overload, by cause",
+                samples));
         counter(
                 "matriarch_tree_full_rejections",
                 "writes rejected because the tree was at its limit",
-                limits.overload().count(Overload.TREE_FULL));
+                log.count(Overload.TREE_FULL));
         counter(
                 "matriarch_proposal_memory_rejections",
                 "writes rejected because uncommitted proposals used too much memory",
-                limits.overload().count(Overload.PROPOSALS_FULL) + limits.overload().count(Overload.MULTI_TOO_LARGE));
+                log.count(Overload.PROPOSALS_FULL) + log.count(Overload.MULTI_TOO_LARGE));
         counter(
                 "matriarch_session_limit_rejections",
                 "sessions rejected because the session limit for this heap size was reached",
-                limits.overload().count(Overload.SESSIONS_FULL));
+                log.count(Overload.SESSIONS_FULL));
     }
 
     private void ledger(HeapLedger ledger) {

@@ -10,12 +10,15 @@ import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.FsyncLatencies;
 import io.matriarch.server.json.JsonLine;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.ServerWarnings;
 import io.matriarch.wire.client.KeeperFlag;
 import io.matriarch.wire.election.HostPort;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,7 @@ final class PeerCommand {
         this.warnings = warnings;
     }
 
-    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning and tree size. */
+    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning, tree size and overload. */
     String of(@Nullable PeerStatus status, @Nullable PeerInspection core, int clients) {
         if (config.isStandalone()) {
             return "A standalone server has no ensemble.\n" + warningLines()
@@ -41,7 +44,8 @@ final class PeerCommand {
                             .collect(Collectors.joining())
                     + (status == null || !status.integrity().ensemble().isKnown()
                             ? ""
-                            : "ensembleId: " + status.integrity().ensemble() + "\n");
+                            : "ensembleId: " + status.integrity().ensemble() + "\n")
+                    + overloadLines(core);
         } else if (status == null) {
             return "This server has only just begun.\n" + warningLines();
         }
@@ -87,6 +91,7 @@ final class PeerCommand {
         more.put("keeperReason", keeper.reason());
         more.putAll(treeSizes(core));
         more.put("warnings", warnings.active());
+        more.put("overload", overload(core));
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }
 
@@ -101,6 +106,24 @@ final class PeerCommand {
             }
         }
         return sizes;
+    }
+
+    /** Anyone may send {@code peer} by default, so it reveals paths and sessions only where {@code busy} does. */
+    private List<OverloadCount> overload(@Nullable PeerInspection core) {
+        if (core == null) {
+            return List.of();
+        }
+        Set<String> words = config.fourLetterWords();
+        boolean revealsClients = words.contains("*") || words.contains("busy");
+        return OverloadCount.of(core.memory().overload(), System.currentTimeMillis()).stream()
+                .map(count -> revealsClients ? count : count.redacted())
+                .toList();
+    }
+
+    private String overloadLines(@Nullable PeerInspection core) {
+        return overload(core).stream()
+                .map(count -> OverloadCount.LINE_PREFIX + JsonLine.of(System.currentTimeMillis() * 1000, count) + "\n")
+                .collect(Collectors.joining());
     }
 
     private String warningLines() {
