@@ -198,13 +198,6 @@ public sealed interface Effect {
         }
     }
 
-    /** Sends a ping response that answers no request, to a client whose pings cannot be read. */
-    record KeepAlive(LinkId link) implements Effect {
-        @Override
-        public void performOn(Handler handler) {
-            handler.on(this);
-        }
-    }
 
     /** Adds a client to the host's session record. Emitted only if writer reports are enabled. */
     record RecordWriter(SessionWriter writer) implements Effect {
@@ -428,7 +421,6 @@ public sealed interface Effect {
 
 void on(AdmitRequest effect);
 
-void on(KeepAlive effect);
 
         void on(Audit effect);
 

@@ -179,13 +179,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** Sends a ping response that answers no request. */
-    @Internal
-    public void keepAlive() {
-        JuteWriter pong = new JuteWriter();
-        new Reply(Reply.XID_PING, 0, ErrorCode.OK, null).encodeFramed(pong);
-        append(pong);
-    }
 
     /** Stops reading from the socket. Frames that were already received may still be delivered. */
     public void pause() {

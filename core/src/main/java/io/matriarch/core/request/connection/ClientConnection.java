@@ -106,7 +106,7 @@ public final class ClientConnection {
     ConnectResponse establish(Now now) {
         phase = Phase.ESTABLISHED;
         timers.heard(now);
-timers.answered(now);
+timers.startWaiting(now);
         return new ConnectResponse(
                 timeoutMillis, sessionId, SessionPassword.of(sessionId), hasReadOnlyField, isReadOnly);
     }
@@ -180,6 +180,11 @@ timers.answered(now);
     /** Whether output or reads wait for the send window, so that further requests must be held. */
     public boolean isOutputBlocked() {
         return output.isBlocked() || requests.hasPostponedReads();
+    }
+
+    /** Whether the connection waits only for other clients, so that its pings are answered out of order. */
+    public boolean isHeldBack() {
+        return (requests.isWaitingForTurn() || output.isWaitingForOthers()) && !output.unread().isAwaited();
     }
 
     /** Whether the current or last request is a setWatches. */

@@ -4,7 +4,6 @@ import io.matriarch.wire.text.Sizes;
 import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.EffectSink;
-import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.ClientServiceConfig;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,6 @@ private final EffectSink out;
         private long lastHeardNanos;
         private long heldSinceNanos;
 private long waitingSinceNanos;
-private long lastSentNanos;
 
         Timers(Now now) {
             this.upNanos = now.nanos();
@@ -50,21 +48,12 @@ private long lastSentNanos;
             heldSinceNanos = now.nanos();
         }
 
-        /** Starts the deadline of the connection's oldest request. */
+        /** Starts the deadline of a request that has become the connection's oldest. */
         public void startWaiting(Now now) {
             waitingSinceNanos = now.nanos();
         }
 
-        /** Records a response, after which the next request is the oldest. */
-        public void answered(Now now) {
-            startWaiting(now);
-            sentPing(now);
-        }
 
-        /** Records a ping response out of order. */
-        public void sentPing(Now now) {
-            lastSentNanos = now.nanos();
-        }
 
         long lastHeardNanos() {
             return lastHeardNanos;
@@ -132,16 +121,8 @@ this.out = out;
             overload.add(Overload.DEADLINE_EXCEEDED, link.sessionId(), now.wallMillis(), out,
                     () -> "Closing the connection of " + describeWait(link, millis, cause) + " The session stays open.");
             connections.close(link, "a request waited longer than its session timeout");
-        } else if (cause == Overload.REQUEST_DELAYED || cause == Overload.RESPONSE_DELAYED) {
-            if (millis >= LOGGED_WAIT_MILLIS) {
-                overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " + describeWait(link, millis, cause));
-            }
-            // A client has sent a ping by now, and would leave after two thirds. One that waits for a commit should leave,
-            // because this server may be behind.
-            if (isUnread(link) && now.millisSince(link.timers().lastSentNanos) >= link.timeoutMillis() / 2) {
-                link.timers().sentPing(now);
-                out.emit(new Effect.KeepAlive(link.id()));
-            }
+        } else if (millis >= LOGGED_WAIT_MILLIS && cause != null && cause != Overload.COMMIT_DELAYED) {
+overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " + describeWait(link, millis, cause));
         }
     }
 

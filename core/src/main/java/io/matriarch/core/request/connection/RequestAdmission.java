@@ -1,5 +1,6 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.wire.client.OpCode;
 import java.util.List;
 import java.util.Comparator;
 import java.util.Collections;
@@ -143,7 +144,8 @@ public final class RequestAdmission {
             return;
         }
         long bytes = arrival.size.heapBytes();
-        if (link.requests().outstanding() > 0) {
+        boolean overtakes = arrival.size.opcode() == OpCode.PING && bytes <= TINY_BYTES && link.isHeldBack();
+if (link.requests().outstanding() > 0 && !overtakes) {
             boolean mayPipeline = !link.isOutputBlocked() && !Arrays.asList(overdrawn).contains(link);
             if (mayPipeline && link.requests().heapBytes() + 2 * bytes <= freeBytes()) {
                 admit(now, arrival);

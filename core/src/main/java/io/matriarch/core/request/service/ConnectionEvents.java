@@ -116,7 +116,7 @@ return;
             return false;
         }
         if (!link.requests().hasUnresolved() && !link.output().isWaitingForOthers() && link.isOutputBlocked()) {
-            link.timers().answered(now); // the client has only waited for itself
+            link.timers().startWaiting(now); // the client has only waited for itself
         }
         output.window().taken(link.output());
         sessions.recordActivity(now, link);

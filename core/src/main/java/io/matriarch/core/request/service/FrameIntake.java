@@ -54,8 +54,7 @@ final class FrameIntake {
                     "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
         } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
-        } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
-            link.timers().sentPing(now);
+        } else if (link.isHeldBack() && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
 window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
         } else {
             if (!serving.serves(now, link) && !link.requests().hasHeld() && link.isConnecting()) {
@@ -66,10 +65,6 @@ window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null))
         link.requests().pauseIfFull();
     }
 
-    private static boolean isHeldBack(ClientConnection link) {
-        return (link.requests().isWaitingForTurn() || link.output().isWaitingForOthers())
-                && !link.output().unread().isAwaited();
-    }
 
     private boolean mayProceed(Now now, ClientConnection link) {
         return serving.serves(now, link) && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);

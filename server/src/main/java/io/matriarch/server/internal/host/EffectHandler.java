@@ -124,12 +124,6 @@ final class EffectHandler implements Effect.Handler {
         }
     }
 
-    @Override
-    public void on(Effect.KeepAlive effect) {
-        if (links.get(effect.link()) instanceof ClientLink client) {
-            client.keepAlive();
-        }
-    }
 
 
     @Override
