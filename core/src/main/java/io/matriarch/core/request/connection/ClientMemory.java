@@ -98,9 +98,12 @@ admission.admitQueued(now);
             }
         }
         admission.scan(now, SCAN_MILLIS / 2);
-        for (ClientConnection slow = admission.reclaim(now, connections.all()); slow != null; slow = admission.reclaim(now, connections.all())) {
-            evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
-            evictions.complete(now);
+        ClientConnection slow = admission.reclaim(now, connections.all());
+while (slow != null) {
+evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
+evictions.complete(now);
+slow = admission.reclaim(now, connections.all());
+admission.admitNewest(now);
         }
     }
 

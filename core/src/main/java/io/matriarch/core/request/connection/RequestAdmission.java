@@ -165,18 +165,35 @@ if (link.requests().outstanding() > 0 && !overtakes) {
 
     /** Admits the queued requests for which there is room. */
     void admitQueued(Now now) {
-        for (int i = 0; i < overdrawn.length; i++) {
-            ClientConnection link = overdrawn[i];
-            if (link != null && (heldBytes(link) == 0 || backlog.heapBytes() + admittedBytes <= limitBytes())) {
-                overdrawn[i] = null;
-            }
-        }
+endOverdrafts();
         while (!queue.isEmpty()) {
             Arrival next = queue.poll(this::fits);
             if (next == null) {
                 return;
             }
             admit(now, next);
+        }
+    }
+
+    /** Gives the room of a stalled client to the newest request that fits, because the oldest ones may be stalled too. */
+    void admitNewest(Now now) {
+        endOverdrafts();
+        Arrival newest = null;
+        for (Arrival arrival : arrivals.values()) {
+            newest = arrival.stage == Stage.QUEUED && fits(arrival) ? arrival : newest;
+        }
+        if (newest != null) {
+            queue.remove(newest);
+            admit(now, newest);
+        }
+    }
+
+    private void endOverdrafts() {
+        for (int i = 0; i < overdrawn.length; i++) {
+            ClientConnection link = overdrawn[i];
+            if (link != null && (heldBytes(link) == 0 || backlog.heapBytes() + admittedBytes <= limitBytes())) {
+                overdrawn[i] = null;
+            }
         }
     }
 
@@ -258,7 +275,7 @@ if (link.requests().outstanding() > 0 && !overtakes) {
 
     private @Nullable ClientConnection reclaimFromSenders() {
         // Borrowers that have completed still hold their memory.
-        long excessBytes = Math.max(0, backlog.heapBytes() - 2 * limitBytes());
+        long excessBytes = Math.max(0, backlog.heapBytes() - limitBytes());
         long spareBytes = ledger.spareBytes(ledger.openOutputBytes() + ledger.hostOutputBytes() + excessBytes);
         boolean isShort = borrowedBytes > spareBytes;
         // The oldest borrower may finish, so that slow senders that retry do not displace each other forever.

@@ -167,7 +167,11 @@ this.feed = new LearnerFeed(this, history, out);
         return !has(Capabilities.CUMULATIVE);
     }
 
-    String who() {
+    String describe() {
+return who() + " at " + address;
+}
+
+String who() {
         return sid.value() < 0 ? address : "server " + sid;
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
@@ -186,6 +187,15 @@ this.history = history;
         }
     }
 
+    /** Closes the connection of a learner that cannot keep up, and reports that. */
+    void dropAsSlow(LearnerLink link, String reason) {
+        String action = link.isActive() ? "Disconnecting " : "Restarting the synchronization of ";
+        history.memory().overload().add(Overload.LEARNER_DROPPED, link.sid.value(), clock.now().wallMillis(), out,
+                () -> action + link.describe() + ", the slowest peer: " + reason
+                + ". It rejoins when it can keep up. Check its CPU, disk and network.");
+        drop(link, reason);
+    }
+
     void dropAllBut(Predicate<LearnerLink> stays, String reason) {
         copy().stream().filter(stays.negate()).forEach(link -> drop(link, reason));
     }
@@ -198,8 +208,10 @@ this.history = history;
         pingAfter(limits.tickMillis() / 2);
         for (LearnerLink link : copy()) {
             String why = link.whySilent(now, limits);
-            if (why != null) {
-                drop(link, why);
+            if (why != null && link.state() instanceof ActiveLearner learner && learner.isBehind) {
+dropAsSlow(link, why);
+} else if (why != null) {
+drop(link, why);
             }
         }
         namesakes.settle(this::received);

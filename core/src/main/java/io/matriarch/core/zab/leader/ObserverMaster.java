@@ -195,7 +195,7 @@ beginIfReached(link, learner);
 if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    lag.drop(link, "the writes during its synchronization exceed observerMaster.sizeLimit=" + zab.observers().heldBackBytes());
+                    links.dropAsSlow(link, "the writes during its synchronization exceed observerMaster.sizeLimit=" + zab.observers().heldBackBytes());
                 }
             }
         }

@@ -39,11 +39,11 @@ final class ReplicationLag {
         }
         for (LearnerLink link : links.copy()) {
             if (link.feed.queued() > MAX_QUEUED) {
-                drop(link, link.feed.queued() + " packets wait for it");
+                links.dropAsSlow(link, link.feed.queued() + " packets wait for it");
             } else if (link.state() instanceof ActiveLearner learner) {
                 check(learner);
             } else if (link.state() instanceof LearnerState.Synchronizing sync && isLosing(link, sync)) {
-                drop(link, "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
+                links.dropAsSlow(link, "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
             }
         }
     }
@@ -64,9 +64,9 @@ learner.isBehind = millis > 0;
         if (isNeeded(link)
                 ? LeaderSynchronization.isSnapshotCheaper(history, history.appliedBytes() - missed.appliedBytes)
                 : millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
-            drop(link, "it is " + millis + " ms behind");
+            links.dropAsSlow(link, "it is " + millis + " ms behind");
         } else {
-            zab.report(Overload.LEARNER_BEHIND, link.sid.value(), () -> "Replication to " + describe(link) + " is at least "
+            zab.report(Overload.LEARNER_BEHIND, link.sid.value(), () -> "Replication to " + link.describe() + " is at least "
                     + millis + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
         }
     }
@@ -92,7 +92,7 @@ learner.isBehind = millis > 0;
             for (LearnerLink link : links.copy()) {
                 FrozenTree snapshot = link.feed.snapshot();
                 if (snapshot != null && history.buffers().isExceededBy(snapshot)) {
-                    drop(link, "its snapshot retains " + Sizes.memory(snapshot.retainedBytes())
+                    links.dropAsSlow(link, "its snapshot retains " + Sizes.memory(snapshot.retainedBytes())
                             + " of overwritten data, more than -Xmx allows here");
                 }
             }
@@ -116,14 +116,5 @@ learner.isBehind = millis > 0;
         return zab.verifier().isVoter(link.sid) && !link.isObserver && !links.isQuorumWith(other -> other.link != link);
     }
 
-    void drop(LearnerLink link, String reason) {
-        String action = link.isActive() ? "Disconnecting " : "Restarting the synchronization of ";
-zab.report(Overload.LEARNER_DROPPED, link.sid.value(), () -> action + describe(link) + ", the slowest peer: " + reason
-                + ". It rejoins when it can keep up. Check its CPU, disk and network.");
-        links.drop(link, "too slow: " + reason);
-    }
 
-    private static String describe(LearnerLink link) {
-        return link.who() + " at " + link.address;
-    }
 }

@@ -17,7 +17,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -130,10 +129,7 @@ final class PipelineClient {
     List<String> children(String path) throws IOException {
         connection.send(Requests.list(path));
         lastXid++;
-        JuteReader response;
-        do {
-            response = new JuteReader(Bytes.wrap(connection.read()));
-        } while (isKeepAlive(response.readInt()));
+        JuteReader response = new JuteReader(Bytes.wrap(connection.read()));
         response.seek(ERROR_AT);
         int error = response.readInt();
         if (error != ErrorCode.OK) {
@@ -258,18 +254,10 @@ final class PipelineClient {
         return session.timeoutMillis() > 0;
     }
 
-    /** Matriarch sends an unrequested ping response to a client that waits for memory. */
-    private boolean isKeepAlive(int xid) {
-        return xid == Reply.XID_PING && !Objects.equals(opcodes.peek(), OpCode.PING);
-    }
-
     /** Reads a frame and returns whether it is an event. */
     private boolean readEvent() throws IOException {
-        int length;
-        do {
-            length = connection.readUpTo(start.array(), DISCARDED);
-            start.limit(Math.min(length, start.capacity()));
-        } while (isKeepAlive(start.getInt(0)));
+        int length = connection.readUpTo(start.array(), DISCARDED);
+        start.limit(Math.min(length, start.capacity()));
         if (start.getInt(0) == Reply.XID_WATCH) {
             events++;
             return true;

@@ -80,14 +80,14 @@ final class ReconnectProxy implements HostProvider, AutoCloseable {
             onCut.run();
         }
 
-        /** Copies the handshake, any events and pings, and one more frame. The client sends setWatches before any other request. */
+        /** Copies the handshake, any events, and one more frame. The client sends setWatches before any other request. */
         private static void copyThroughSetWatches(InputStream from, OutputStream to) throws IOException {
             DataInputStream in = new DataInputStream(from);
             copyFrame(in, to);
             int xid;
             do {
                 xid = copyFrame(in, to);
-            } while (xid == Reply.XID_WATCH || xid == Reply.XID_PING);
+            } while (xid == Reply.XID_WATCH);
         }
 
         private static int copyFrame(DataInputStream in, OutputStream to) throws IOException {
