@@ -42,7 +42,7 @@ final class JobRequests {
         if (problem != null) {
             throw new RequestRefusedException(problem);
         }
-        RequestZnode request = new RequestZnode(session, job.path(), JobControl.RUN_NOW);
+        RequestZnode request = new RequestZnode(session, job, job.path(), JobControl.RUN_NOW);
         return request.submit(leader, stage -> follow(request, stage, earlier));
     }
 

@@ -12,6 +12,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ephemeral znode of a request. The leader accepts the request by deleting the znode, and the operator withdraws it in the same way,
@@ -21,6 +22,7 @@ final class RequestZnode {
     private final ControlSession session;
     private final String path;
     private final String parent;
+    private final @Nullable JobState job;
 
     /** The stages of a request. Only {@link #STORED} is not final. */
     enum Stage {
@@ -36,10 +38,11 @@ final class RequestZnode {
         ControlResult follow(Stage stage) throws KeeperException, InterruptedException;
     }
 
-    RequestZnode(ControlSession session, String parent, String name) {
+    RequestZnode(ControlSession session, @Nullable JobState job, String parent, String name) {
         this.session = session;
         this.path = ZnodePath.childOf(parent, name);
         this.parent = parent;
+        this.job = job;
     }
 
     /** Stores the request if {@code leader} is still a candidate. An exception from the servers means that nothing has changed. */
@@ -61,9 +64,9 @@ final class RequestZnode {
     private boolean create(CandidateZnode leader)
             throws RequestRefusedException, KeeperException, InterruptedException {
         List<Op> ops = new ArrayList<>(List.of(Op.check(leader.path(), -1), creation(path)));
-        if (!parent.equals(session.path())) {
+        if (job != null && !parent.equals(job.path())) {
             // A job's election often has the open ACL. This step applies the ACL of the job's own path too.
-            String check = ZnodePath.childOf(session.path(), ZnodePath.nameOf(path));
+            String check = ZnodePath.childOf(job.path(), ZnodePath.nameOf(path));
             ops.addAll(List.of(creation(check), Op.delete(check, -1)));
         }
         try {
