@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 @VerifyTier
 class OperatorRequestTest extends TwoSessions {
-    private static final Instant MIDNIGHT = Instant.parse("2020-01-01T00:00:00Z");
+    /** Later than the start of any pause, which the server's clock decides. */
+    private static final Instant MIDNIGHT = Instant.parse("2120-01-01T00:00:00Z");
 
     private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch finish = new CountDownLatch(1);
@@ -132,6 +134,23 @@ class OperatorRequestTest extends TwoSessions {
         assertThat(second.nextLeadership().get().term()).isEqualTo(1);
     }
 
+    @Test
+    void failedHealthCheckDuringTheDrain_keepsTheSuccessor() throws Exception {
+        one.candidacy("/race")
+                .healthy(() -> started.getCount() > 0, Duration.ofMillis(10))
+                .drain(leadership -> block())
+                .start()
+                .nextLeadership()
+                .get();
+        Candidacy second = join(2);
+        Candidacy third = join(3);
+
+        askToStepDown("/race", 0, OptionalLong.of(2));
+
+        await().until(() -> second.leadership().isPresent() || third.leadership().isPresent());
+        assertThat(third.leadership()).isPresent();
+    }
+
     private static Instant minute(int minutes) {
         return MIDNIGHT.plus(Duration.ofMinutes(minutes));
     }
@@ -201,5 +220,27 @@ class OperatorRequestTest extends TwoSessions {
 
         await().until(() -> next.leadership().isPresent());
         assertThat(next.runs()).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.DONE);
+    }
+
+    @Test
+    void pause_keepsTheEarlierBacklog_acrossAManualRunAndAFailover() throws Exception {
+        finish.countDown();
+        operator.create("/job", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        String paused = create("/job/" + JobControl.PAUSED);
+        Instant hour = Instant.ofEpochMilli(operator.exists(paused, false).getCtime()).truncatedTo(ChronoUnit.HOURS);
+        now = hour.minus(Duration.ofMinutes(90));
+        ScheduledJob job = hourly(one);
+
+        now = hour.plus(Duration.ofMinutes(150));
+        create("/job/" + JobControl.RUN_NOW);
+        runs.take();
+        job.close();
+        assertThat(runs).isEmpty();
+        operator.delete(paused, -1);
+        now = hour.plus(Duration.ofHours(3));
+        hourly(two);
+
+        await().until(() -> runs.contains(now));
+        assertThat(runs).containsExactly(hour.minus(Duration.ofHours(1)), hour, now);
     }
 }

@@ -66,6 +66,9 @@ final class Campaign {
     /** The time at which a candidate that resigned rejoins, or NEVER if it is not pausing. */
     private long restUntilNanos = Deadline.NEVER;
 
+    /** The end of the pause that an operator has requested, or NEVER. A later resignation cannot shorten that pause. */
+    private long notBeforeNanos = Deadline.NEVER;
+
     private long restNanos;
     private @Nullable String successor;
     /** The last failure, until the candidate leads, waits for its turn or pauses on request. */
@@ -343,6 +346,7 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.HandoverRequested event) {
+            notBeforeNanos = now + event.restNanos();
             resign("an operator asked it to step down", event.restNanos(), event.successor());
         }
 
@@ -424,8 +428,11 @@ final class Campaign {
         if (intent == Intent.LEAVE) {
             return;
         }
-        intent = Intent.RESIGN;
         restNanos = nanos;
+        if (intent == Intent.RESIGN && successor != null) {
+            return; // the handover in progress also removes the znode
+        }
+        intent = Intent.RESIGN;
         successor = tenure.lease() == null ? null : to; // only the leader may remove the candidates in between
         problem = null;
         tenure.end(reason);
@@ -501,7 +508,7 @@ final class Campaign {
         }
         if (intent == Intent.RESIGN) {
             takePart();
-            restUntilNanos = now + restNanos;
+            restUntilNanos = now + Math.max(restNanos, notBeforeNanos == Deadline.NEVER ? 0 : notBeforeNanos - now);
             return true;
         }
         return false;

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Hosts a {@link Campaign} on a session: passes it events and performs its effects. Most recipes are built on it. Thread-safe. */
 public final class Candidate implements AutoCloseable {
     private static final String CLOSED = "the candidacy is closed";
+    private static final long FOREVER_NANOS = Deadline.nanos(ChronoUnit.FOREVER.getDuration());
 
     private final Session session;
     /** The same session if it ends with this candidate, otherwise null. */
@@ -173,7 +174,7 @@ public final class Candidate implements AutoCloseable {
         long restNanos = Deadline.nanos(Objects.requireNonNull(rest, "rest"));
         session.execute(() -> {
             if (isHealthy) { // else it is out of the election already, and must stay out
-                handle(new CampaignEvent.ResignRequested(restNanos));
+                resignNow(restNanos);
             }
         });
     }
@@ -191,8 +192,21 @@ public final class Candidate implements AutoCloseable {
     void healthChanged(boolean isHealthyNow) {
         if (isHealthy != isHealthyNow) {
             isHealthy = isHealthyNow;
-            handle(new CampaignEvent.ResignRequested(
-                    isHealthyNow ? 0 : Deadline.nanos(ChronoUnit.FOREVER.getDuration())));
+            resignNow(isHealthyNow ? 0 : FOREVER_NANOS);
+        }
+    }
+
+    private void resignNow(long restNanos) {
+        if (handover != null) {
+            handover.finish(); // first, because only a leader can choose its successor
+        }
+        handle(new CampaignEvent.ResignRequested(restNanos));
+    }
+
+    private void handOver(CampaignEvent request) {
+        handle(request);
+        if (!isHealthy) { // the operator's pause may end before the candidate recovers
+            handle(new CampaignEvent.ResignRequested(FOREVER_NANOS));
         }
     }
 
@@ -339,7 +353,7 @@ public final class Candidate implements AutoCloseable {
     private void startWatching(Lease lease) {
         if (drain != null) {
             new LeaderRecorder(session, lease).start();
-            handover = new Handover(session, lease, drain, this::handle);
+            handover = new Handover(session, lease, drain, this::handOver);
         }
         if (foreign != null || handover != null) {
             watch = new LeaderWatch(session, path, this::inspect);

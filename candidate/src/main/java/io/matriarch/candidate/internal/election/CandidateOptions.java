@@ -146,6 +146,10 @@ public final class CandidateOptions {
         return this;
     }
 
+    public @Nullable BooleanSupplier healthCheck() {
+        return health;
+    }
+
     private static Duration positive(Duration time, String name) {
         if (Objects.requireNonNull(time, name).isNegative() || time.isZero()) {
             throw new IllegalArgumentException("the " + name + " of a health check must be positive, not " + time);

@@ -29,7 +29,10 @@ final class Handover {
     /** Null unless a request is being accepted or carried out. */
     private @Nullable FutureTask<?> running;
 
-    private volatile boolean isAccepted;
+    /** The event that ends the leadership. Null until a request is accepted. */
+    private volatile @Nullable CampaignEvent accepted;
+
+    private boolean isFinished;
 
     Handover(Session session, Lease lease, CandidacyBuilder.Task drain, Consumer<CampaignEvent> campaign) {
         this.session = session;
@@ -40,7 +43,7 @@ final class Handover {
 
     /** Whether this object is going to end the leadership. */
     boolean isAccepted() {
-        return isAccepted;
+        return accepted != null;
     }
 
     /** Looks for a request among the children of the election's path. */
@@ -63,8 +66,18 @@ final class Handover {
                 .orElse(null);
     }
 
-    /** Interrupts the drain, because the leadership has ended. */
+    /** Carries out an accepted request now, even if the drain has not ended. */
+    void finish() {
+        CampaignEvent end = accepted;
+        if (end != null && !isFinished) {
+            isFinished = true;
+            campaign.accept(end);
+        }
+    }
+
+    /** Interrupts the drain, because the leadership has ended. The pause of an accepted request still applies. */
     void close() {
+        session.execute(this::finish);
         FutureTask<?> current = running;
         if (current != null) {
             session.userThreads().execute(() -> current.cancel(true));
@@ -74,8 +87,8 @@ final class Handover {
     /** Blocks. */
     private void carryOut(String request, CampaignEvent end) {
         try {
-            isAccepted = accept(ZnodePaths.parentOf(lease.path()) + "/" + request);
-            if (isAccepted && lease.isCurrent()) {
+            accepted = accept(ZnodePaths.parentOf(lease.path()) + "/" + request) ? end : null;
+            if (isAccepted() && lease.isCurrent()) {
                 drain.lead(lease);
             }
         } catch (InterruptedException e) {
@@ -85,9 +98,7 @@ final class Handover {
         }
         session.execute(() -> {
             running = null;
-            if (isAccepted && lease.isCurrent()) {
-                campaign.accept(end);
-            }
+            finish();
         });
     }
 

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * runs               one line per run, ordered by due time (layout version 1); only the leader writes it
  * runs/report-UUID   the outcome of a run whose instance could not write it as the leader; the next leader merges it
  * since              when the job first had a leader; missed times count from there until a run is recorded
- * next               the {@link JobPosition}, written with the runs; either can replace the other if one is deleted
+ * next               the {@link JobPosition}, written with the runs; either can replace the other if one is deleted.
+ *                    Any {@link SkippedRanges} follow it
  * </pre>
  */
 final class JobHistory {
@@ -58,7 +59,7 @@ final class JobHistory {
      * @param isNew nothing was stored
      * @param isCleared the runs were deleted after {@code since}
      */
-    record Origin(Instant since, @Nullable JobPosition position, boolean isNew, boolean isCleared) {}
+    record Origin(Instant since, @Nullable JobPosition position, SkippedRanges skipped, boolean isNew, boolean isCleared) {}
 
     JobHistory(Session session, String path) {
         this.session = session;
@@ -73,8 +74,8 @@ final class JobHistory {
         boolean areRunsNew = calls.create(runsPath, new byte[0], CreateMode.PERSISTENT);
         boolean isSinceNew = calls.create(sincePath, bytes(now.toString()), CreateMode.PERSISTENT);
         Optional<BlockingRequests.Znode> since = calls.read(sincePath);
-        JobPosition position =
-                calls.read(nextPath).map(next -> JobPosition.parse(next.text())).orElse(null);
+        String next = calls.read(nextPath).map(BlockingRequests.Znode::text).orElse("");
+        JobPosition position = JobPosition.parse(next);
         Stat runs = calls.exists(runsPath);
         // A leader writes the runs when it starts, together with its position.
         boolean isCleared = runs != null
@@ -88,7 +89,7 @@ final class JobHistory {
         } catch (DateTimeParseException e) {
             // Needed only until the first run.
         }
-        return new Origin(first, position, areRunsNew && isSinceNew && position == null, isCleared);
+        return new Origin(first, position, SkippedRanges.parse(next), areRunsNew && isSinceNew && position == null, isCleared);
     }
 
     /** Makes times before {@code now} count as done while no run is recorded. */
@@ -134,7 +135,8 @@ final class JobHistory {
     }
 
     /** Replaces the runs and the position, and deletes the merged reports. Empty if another instance may lead or has written since. */
-    Optional<Snapshot> write(Leadership leadership, Snapshot before, List<JobRun> runs, JobPosition position)
+    Optional<Snapshot> write(
+            Leadership leadership, Snapshot before, List<JobRun> runs, JobPosition position, SkippedRanges skipped)
             throws KeeperException, InterruptedException {
         List<JobRun> kept = List.copyOf(runs.subList(Math.max(0, runs.size() - REMEMBERED), runs.size()));
         String text = JobRuns.textOf(kept);
@@ -142,7 +144,7 @@ final class JobHistory {
                 ? Op.create(runsPath, bytes(text), session.acl(), CreateMode.PERSISTENT)
                 : Op.setData(runsPath, bytes(text), before.version);
 
-        BlockingRequests.Outcome outcome = commit(leadership.guard(), setRuns, bytes(position.text()));
+        BlockingRequests.Outcome outcome = commit(leadership.guard(), setRuns, bytes(position.text() + skipped.textAfter(position)));
         boolean isWritten = outcome.isOk(Code.NONODE, Code.BADVERSION, Code.NODEEXISTS)
                 || (outcome.wasRetried()
                         && outcome.code() != Code.NONODE

@@ -57,6 +57,9 @@ public final class JobInstance implements AutoCloseable {
                 new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
                 work,
                 settings.clock());
+        if (election.healthCheck() instanceof DrainingCheck check) {
+            check.attach(runner);
+        }
         candidate = election.content(instance)
                 .drain(runner::drain)
                 .listener(runner.membership())

@@ -3,6 +3,7 @@ package io.matriarch.candidate.internal.job;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.ScheduledJob;
 import io.matriarch.candidate.internal.blocking.BlockingRequests;
 import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
@@ -21,8 +22,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +62,7 @@ final class JobRunner implements CandidacyBuilder.Task {
     private @Nullable Leadership drained;
 
     private volatile @Nullable Thread runningThread;
+    private volatile BooleanSupplier canStart = () -> true;
 
     JobRunner(
             Session session,
@@ -98,6 +102,15 @@ final class JobRunner implements CandidacyBuilder.Task {
             ended = idle;
         }
         TimeLimit.none(session).await(ended);
+    }
+
+    /** Makes this instance resign if a run is due while the condition is false. */
+    void startRunsOnlyIf(BooleanSupplier condition) {
+        canStart = condition;
+    }
+
+    synchronized boolean isRunning() {
+        return !idle.isDone();
     }
 
     boolean isInsideRun() {
@@ -171,9 +184,9 @@ final class JobRunner implements CandidacyBuilder.Task {
                 boolean hasGainedTime = current.next().isBefore(position.unscheduledUntil(now));
                 position = hasGainedTime ? current : position;
                 boolean isPaused = controls.contains(JobControl.PAUSED);
+                boolean isBehind = !current.next().isAfter(now);
                 // The skipped times are stored, so that no later leader takes them for missed ones.
-                boolean isSkipping = isPaused && !current.next().isAfter(now);
-                position = isSkipping ? planner.at(now) : position;
+                boolean isSkipping = isBehind && skip(current.next(), isPaused, now);
                 if (hasGainedTime
                         || isSkipping
                         || !runs.equals(stored.runs())
@@ -182,19 +195,47 @@ final class JobRunner implements CandidacyBuilder.Task {
                         return;
                     }
                 } else {
-                    Instant due = isPaused ? current.next() : planner.next(runs, position, failover, idleSince, now);
+                    Instant due = isPaused
+                            ? planner.at(now).next()
+                            : planner.next(runs, position, failover, idleSince, now);
                     boolean isManual = due.isAfter(now) && controls.contains(JobControl.RUN_NOW);
+                    // A run settles all earlier times, so it must precede a backlog that waits for the resume.
+                    Instant manual = JobPlanner.manualTime(position, isPaused && isBehind ? position.from() : now);
                     if (due.isAfter(now) && !isManual) {
                         if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
                             continue;
                         }
-                    } else if (!runOnce(stored, isManual ? JobPlanner.manualTime(position, now) : due, isManual)) {
+                    } else if (!runOnce(stored, isManual ? manual : due, isManual)) {
                         return;
                     }
                 }
                 stored = history.read(signal.scope());
                 controls = readControls();
             }
+        }
+
+        /** Skips the times of a pause, given that {@code next} is due. Returns whether there is a change to store. */
+        private boolean skip(Instant next, boolean isPaused, Instant now) throws KeeperException, InterruptedException {
+            SkippedRanges skipped = origin.skipped();
+            Optional<Instant> end = skipped.endAround(next);
+            if (end.isPresent()) {
+                position = planner.at(end.get().isAfter(now) ? now : end.get());
+                return true;
+            }
+            Stat pause = isPaused ? calls.exists(path + "/" + JobControl.PAUSED) : null;
+            if (pause == null) {
+                return false;
+            }
+            Instant start = Instant.ofEpochMilli(pause.getCtime());
+            if (planner.missedRuns() != ScheduledJob.MissedRuns.ALL || next.isAfter(start)) {
+                position = planner.at(now);
+                return true;
+            }
+            boolean hasNewTime = !planner.at(skipped.endOf(start)).next().isAfter(now);
+            if (hasNewTime) {
+                skipped.extend(start, now);
+            }
+            return hasNewTime;
         }
 
         /** Lists and watches the znodes of {@link JobControl}. */
@@ -257,7 +298,7 @@ final class JobRunner implements CandidacyBuilder.Task {
 
         private Optional<JobHistory.Snapshot> write(JobHistory.Snapshot before, List<JobRun> runs)
                 throws KeeperException, InterruptedException {
-            Optional<JobHistory.Snapshot> after = history.write(leadership, before, runs, position);
+            Optional<JobHistory.Snapshot> after = history.write(leadership, before, runs, position, origin.skipped());
             if (after.isPresent()) {
                 written = position;
             }
@@ -295,7 +336,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 throws KeeperException, InterruptedException {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             synchronized (JobRunner.this) {
-                if (isStopping || leadership.equals(drained)) {
+                if (isStopping || leadership.equals(drained) || !canStart.getAsBoolean()) {
                     return false;
                 }
                 idle = ended;

@@ -149,4 +149,17 @@ class CampaignLeavingTest extends CampaignSteps {
         step(once, new CampaignEvent.Withdrawn(generation, Code.OK));
         assertThat(once.isFinished()).isTrue();
     }
+
+    @Test
+    void operatorsRest_isNotShortenedByALaterResignation() {
+        lead();
+        long rest = TimeUnit.MINUTES.toNanos(30);
+        step(new CampaignEvent.HandoverRequested(rest, null));
+        step(new CampaignEvent.Withdrawn(generation, Code.OK));
+
+        step(new CampaignEvent.ResignRequested(2 * rest));
+        assertThat(campaign.deadlineNanos()).isEqualTo(nowNanos + 2 * rest);
+        step(new CampaignEvent.ResignRequested(0));
+        assertThat(campaign.deadlineNanos()).isEqualTo(nowNanos + rest);
+    }
 }

@@ -1,0 +1,26 @@
+package io.matriarch.candidate.internal.job;
+
+import java.util.function.BooleanSupplier;
+
+/** A health check for one job that lets a run finish. An unavailable instance starts no run, and leaves once it is idle or overdue. */
+public final class DrainingCheck implements BooleanSupplier {
+    private final BooleanSupplier isAvailable;
+    private final BooleanSupplier isOverdue;
+    private volatile BooleanSupplier isRunning = () -> false;
+
+    /** Neither condition may block. */
+    public DrainingCheck(BooleanSupplier isAvailable, BooleanSupplier isOverdue) {
+        this.isAvailable = isAvailable;
+        this.isOverdue = isOverdue;
+    }
+
+    void attach(JobRunner runner) {
+        runner.startRunsOnlyIf(isAvailable);
+        isRunning = runner::isRunning;
+    }
+
+    @Override
+    public boolean getAsBoolean() {
+        return isAvailable.getAsBoolean() || (isRunning.getAsBoolean() && !isOverdue.getAsBoolean());
+    }
+}
