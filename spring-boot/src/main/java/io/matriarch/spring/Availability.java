@@ -41,6 +41,10 @@ final class Availability implements ApplicationListener<AvailabilityChangeEvent<
         this.properties = properties;
     }
 
+    boolean canBeUnavailable() {
+        return !properties.stepDownWhen().isEmpty();
+    }
+
     synchronized boolean isAvailable() {
         return Collections.disjoint(current, properties.stepDownWhen());
     }

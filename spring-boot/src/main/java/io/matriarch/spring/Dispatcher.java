@@ -1,11 +1,14 @@
 package io.matriarch.spring;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.server.ResponseStatusException;
 
 /** A framework that reports success to a client or broker when a handler method returns. Its calls are refused instead of skipped. */
@@ -44,6 +47,10 @@ enum Dispatcher {
     private static final Set<String> HANDLER_METHODS =
             Set.of("onMessage", "onMessageBatch", "handleMessage", "handleRequest");
 
+    /** The packages of those interfaces. An application's own method can have the same name. */
+    private static final List<String> FRAMEWORKS =
+            List.of("org.springframework.", "jakarta.", "io.awspring.cloud.", "org.apache.pulsar.");
+
     @SuppressWarnings("ImmutableEnumChecker") // from List.of
     private final List<String> packages;
 
@@ -51,10 +58,17 @@ enum Dispatcher {
         this.packages = List.of(packages);
     }
 
-    static boolean isHandler(Method method) {
+    static boolean isHandler(Class<?> type, Method method) {
         MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-        return HANDLER_METHODS.contains(method.getName())
+        return (HANDLER_METHODS.contains(method.getName()) && implementsFrameworkMethod(type, method))
                 || HANDLER_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
+    }
+
+    private static boolean implementsFrameworkMethod(Class<?> type, Method method) {
+        return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                .flatMap(implemented -> Arrays.stream(implemented.getMethods()))
+                .filter(declared -> FRAMEWORKS.stream().anyMatch(declared.getDeclaringClass().getName()::startsWith))
+                .anyMatch(declared -> method.equals(AopUtils.getMostSpecificMethod(declared, type)));
     }
 
     /** Returns the innermost dispatcher on the current thread's stack. */

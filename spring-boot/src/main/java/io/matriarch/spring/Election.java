@@ -6,8 +6,10 @@ import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -27,7 +29,7 @@ final class Election {
     private static final Log LOG = LogFactory.getLog(Election.class);
 
     /** The candidacy exists early so that beans can inject it. Its health check keeps it out of the election until {@link #join}. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     /** Limits how long a call waits for this election to follow the application's own candidacy. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(1);
@@ -47,6 +49,9 @@ final class Election {
 
     /** Each running call, with the leadership of this election that admitted it. Guarded by {@code this}. */
     private final Map<Call, Leadership> calls = new HashMap<>();
+
+    /** The calls that started during a drain, except for messages. They admit no others, so the drain ends. Guarded by {@code this}. */
+    private final Set<Call> lateCalls = new HashSet<>();
 
     /** True from {@code Leading} until {@code SteppedDown} has been handled. Guarded by {@code this}. */
     private boolean isLeading;
@@ -78,6 +83,18 @@ final class Election {
         Object proceed() throws Throwable;
     }
 
+    /** The kinds of calls, which differ during a drain. A drain always admits a nested call on the same thread. */
+    enum Work {
+        /** A timer's call, a request or a startup step. It is not admitted. */
+        NEW,
+        /** A call by other code. It is admitted while an earlier call runs, which may have passed it to an executor. */
+        DIRECT,
+        /** A message that a container has received. It is admitted. */
+        MESSAGE,
+        /** An admitted call that advice has moved to another thread. It is admitted again. */
+        MOVED
+    }
+
     /** The result of a call that did not run. */
     enum Skipped {
         CALL
@@ -105,6 +122,14 @@ final class Election {
                 .healthy(this::isHealthy, CHECK_INTERVAL)
                 .drain(this::drain)
                 .start();
+        availability.onChange(this::forgetLateCalls);
+    }
+
+    /** A call that outlasts one drain is an earlier call for the next one. */
+    private synchronized void forgetLateCalls() {
+        if (isAvailable()) {
+            lateCalls.clear();
+        }
     }
 
     /** Returns the candidacy that the application sees. */
@@ -214,27 +239,28 @@ final class Election {
         return hasWaited || followed != null; // the events of the application's own candidacy are not visible
     }
 
-    /** Whether {@link #invoke} would run a call now. */
+    /** Whether {@link #invoke} would run new work now. */
     boolean admitsCalls() {
-        return admission(false) != null;
+        return admission(Work.NEW) != null;
     }
 
-    /**
-     * Returns the leadership under which a call would run now, or null.
-     *
-     * @param isInFlight whether the work was accepted earlier, as a received message was. A drain admits such work, and nested calls.
-     */
-    synchronized @Nullable Leadership admission(boolean isInFlight) {
+    /** Returns the leadership under which a call would run now, or null. */
+    synchronized @Nullable Leadership admission(Work work) {
         Leadership own = candidacy.leadership().orElse(null);
         if (!hasJoined || own == null) {
             return null;
         }
         Call outer = Call.current();
+        boolean isInFlight = work == Work.DIRECT ? calls.size() > lateCalls.size() : work != Work.NEW;
         boolean isNew = !isInFlight && (outer == null || !outer.isWithin(calls.keySet()));
-        if (isNew && (own.equals(draining) || !isAvailable())) {
+        if (isNew && isDraining(own)) {
             return null;
         }
         return followed == null ? own : followed.leadership().orElse(null);
+    }
+
+    private boolean isDraining(Leadership own) {
+        return own.equals(draining) || !isAvailable();
     }
 
     void countSkippedCall() {
@@ -264,20 +290,24 @@ final class Election {
 
     /** Runs the body if it has an {@link #admission}; otherwise returns {@link Skipped#CALL}. */
     @Nullable
-    Object invoke(boolean isInFlight, Body body) throws Throwable {
+    Object invoke(Work work, Body body) throws Throwable {
         awaitFollowed();
         Call call;
         Leadership own;
         synchronized (this) {
             // Leadership ends before handle() takes this lock, so handle() sees every call that is admitted here.
             own = candidacy.leadership().orElse(null);
-            Leadership visible = admission(isInFlight);
+            boolean isLate = own != null && work != Work.MESSAGE && isDraining(own);
+            Leadership visible = admission(work);
             if (own == null || visible == null) {
                 countSkippedCall();
                 return Skipped.CALL;
             }
             call = Call.begin(visible);
             calls.put(call, own);
+            if (isLate) {
+                lateCalls.add(call);
+            }
             running.started();
         }
         runCalls.increment();
@@ -327,6 +357,7 @@ final class Election {
 
     private synchronized void release(Call call) {
         if (calls.remove(call) != null) {
+            lateCalls.remove(call);
             running.ended();
             notifyAll();
         }

@@ -46,9 +46,9 @@ final class Guard {
 
     /** Runs the body if this instance leads the election; otherwise returns {@link Election.Skipped#CALL}. */
     @Nullable
-    Object invoke(String electionName, Election.Body body) throws Throwable {
+    Object invoke(String electionName, Election.Work work, Election.Body body) throws Throwable {
         Optional<Election> election = election(electionName);
-        return election.isPresent() ? election.get().invoke(false, body) : Election.Skipped.CALL;
+        return election.isPresent() ? election.get().invoke(work, body) : Election.Skipped.CALL;
     }
 
     boolean admitsCalls(String electionName) {

@@ -37,6 +37,7 @@ final class GuardedMethod {
     private final Guard guard;
     private final @Nullable MissedTick missedTick;
     private final boolean isHandler;
+    private final boolean isScheduled;
 
     /** The {@link Call} or the {@link Origin#EXEMPT_EVENT} with which the thread has passed {@link #invoke}. */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
@@ -49,7 +50,7 @@ final class GuardedMethod {
     /** Whether the log already says that calls are lost. */
     private final boolean hasStartupWarning;
 
-    GuardedMethod(Method method, String electionName, Triggers triggers, Guard guard) {
+    GuardedMethod(Class<?> type, Method method, String electionName, Triggers triggers, Guard guard) {
         this.method = method;
         this.electionName = electionName;
         this.triggers = triggers;
@@ -58,7 +59,8 @@ final class GuardedMethod {
                 .map(timer -> new MissedTick(method, electionName, guard.resolve(timer.scheduler()), guard))
                 .orElse(null);
         this.hasStartupWarning = !triggers.warnings(electionName).isEmpty();
-        this.isHandler = Dispatcher.isHandler(method);
+        this.isScheduled = triggers.isScheduled();
+        this.isHandler = Dispatcher.isHandler(type, method);
     }
 
     Method method() {
@@ -96,7 +98,7 @@ final class GuardedMethod {
         if (triggers.isExemptDelivery(event)) {
             return Origin.EXEMPT_EVENT;
         }
-        if (missedTick != null && triggers.isTimerCall()) {
+        if (isScheduled && triggers.isTimerCall()) {
             return Origin.TIMER;
         }
         Optional<Dispatcher> dispatcher =
@@ -139,8 +141,7 @@ final class GuardedMethod {
             return invocation.proceed();
         }
         // Advice has moved the call to another thread, which must be interrupted and waited for too.
-        Optional<Election> election = guard.election(electionName);
-        Object result = election.isPresent() ? election.get().invoke(true, invocation::proceed) : Election.Skipped.CALL;
+        Object result = guard.invoke(electionName, Election.Work.MOVED, invocation::proceed);
         if (result == Election.Skipped.CALL) {
             throw new NotLeaderException(method, null);
         }
@@ -173,7 +174,8 @@ final class GuardedMethod {
         if (origin instanceof StartupCalls.StartupCall call) {
             return guard.startupCalls(electionName).invoke(call, body);
         }
-        Object result = guard.invoke(electionName, body);
+        Election.Work work = origin == Origin.OTHER ? Election.Work.DIRECT : Election.Work.NEW;
+        Object result = guard.invoke(electionName, work, body);
         if (result == Election.Skipped.CALL && origin == Origin.TIMER && missedTick != null) {
             missedTick.keep(invocation.getProxy());
         } else if (result == Election.Skipped.CALL && origin == Origin.OTHER) {

@@ -24,7 +24,7 @@ final class HandlerCall {
             guard.containers().adopt(); // a container that was created after startup
         }
         Election election = guard.election(handler.electionName()).orElse(null);
-        Leadership lease = election == null ? null : election.admission(dispatcher.isContainer());
+        Leadership lease = election == null ? null : election.admission(work());
         if (lease == null) {
             if (election != null) {
                 election.countSkippedCall();
@@ -48,7 +48,7 @@ final class HandlerCall {
     @Nullable
     Object invoke(Election.Body method) throws Throwable {
         Election election = guard.election(handler.electionName()).orElseThrow();
-        Object result = election.invoke(dispatcher.isContainer(), () -> {
+        Object result = election.invoke(work(), () -> {
             Call call = Objects.requireNonNull(Call.current());
             try {
                 return method.proceed();
@@ -61,6 +61,10 @@ final class HandlerCall {
             throw new NotLeaderException(handler.method(), null);
         }
         return result;
+    }
+
+    private Election.Work work() {
+        return dispatcher.isContainer() ? Election.Work.MESSAGE : Election.Work.NEW;
     }
 
     private Throwable refuse(@Nullable Throwable cause) {

@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.candidate.internal.job.DrainingCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,6 @@ final class Jobs {
         this.events = events;
         this.priority = priority;
         this.availability = availability;
-        availability.onChange(this::reconcile);
         methods.subscribe(method -> {
             method.onChange(this::reconcile);
             reconcile();
@@ -76,18 +76,17 @@ final class Jobs {
         reconcile();
     }
 
-    /** Makes each job take part with its current schedule, unless it is disabled or the application is unavailable. */
+    /** Makes each job take part with its current schedule, unless it is disabled. */
     private synchronized void reconcile() {
         if (!isActive) {
             return;
         }
-        boolean isAvailable = session == null || availability.isAvailable();
         for (JobMethod method : methods.all()) {
-            JobTask wanted = isAvailable ? method.task().orElse(null) : null;
+            JobTask wanted = method.task().orElse(null);
             Started old = started.get(method);
             if (old != null && !old.task().equals(wanted)) {
                 started.remove(method);
-                retire(old, isAvailable ? UNLIMITED : availability.drainTimeout());
+                retire(old, UNLIMITED);
             }
             if (wanted != null && !started.containsKey(method)) {
                 Consumer<Duration> stop =
@@ -123,8 +122,12 @@ final class Jobs {
 
     private Consumer<Duration> startOn(ElectionSession shared, JobMethod method, JobTask task) {
         String path = paths.job(method.name());
-        ScheduledJob job = shared.job(path, task.schedule())
-                .priority(priority)
+        ScheduledJob.Builder builder = shared.job(path, task.schedule());
+        if (availability.canBeUnavailable()) {
+            builder.healthy(
+                    new DrainingCheck(availability::isAvailable, availability::isOverdue), Election.CHECK_INTERVAL);
+        }
+        ScheduledJob job = builder.priority(priority)
                 .missedRuns(method.annotation().missedRuns())
                 .retryAbandoned(method.annotation().retryAbandoned())
                 .overrun(leadership -> events.overrun(path, leadership))

@@ -56,7 +56,7 @@ final class LeaderContainer {
 
     private boolean isServing() {
         Leadership lease = served;
-        return lease != null && lease.equals(election.admission(false));
+        return lease != null && lease.equals(election.admission(Election.Work.NEW));
     }
 
     private void run() {
@@ -85,7 +85,7 @@ final class LeaderContainer {
             isWanted = isRunning || isAutoStartup;
             container.stop(election.drainTimeout());
         }
-        served = election.admission(false);
+        served = election.admission(Election.Work.NEW);
         if (!isStopped() && isRegistered.getAsBoolean()) {
             container.prepare();
             if (isWanted) {

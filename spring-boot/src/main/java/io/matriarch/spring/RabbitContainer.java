@@ -47,13 +47,15 @@ record RabbitContainer(AbstractMessageListenerContainer lifecycle) implements Br
     public void configure(MethodInterceptor gate, Duration stopTimeout) {
         lifecycle.setAutoStartup(false);
         lifecycle.setForceStop(true);
-        lifecycle.setShutdownTimeout(stopTimeout.toMillis());
+        DirectFieldAccessor fields = new DirectFieldAccessor(lifecycle); // the getters are not public
+        long configuredMillis = fields.getPropertyValue("shutdownTimeout") instanceof Long millis ? millis : 0;
+        lifecycle.setShutdownTimeout(Math.max(configuredMillis, stopTimeout.toMillis()));
         if (lifecycle.getAcknowledgeMode() == AcknowledgeMode.NONE) {
             lifecycle.setAcknowledgeMode(AcknowledgeMode.AUTO);
         }
-        // The gate comes before retry advice, whose recoverer would dead-letter the message. The getter is not public.
+        // The gate comes before retry advice, whose recoverer would dead-letter the message.
         List<Advice> chain = new ArrayList<>(List.of(gate));
-        if (new DirectFieldAccessor(lifecycle).getPropertyValue("adviceChain") instanceof Advice[] existing) {
+        if (fields.getPropertyValue("adviceChain") instanceof Advice[] existing) {
             Collections.addAll(chain, existing);
         }
         lifecycle.setAdviceChain(chain.toArray(Advice[]::new));

@@ -66,7 +66,7 @@ final class StartupCalls {
     /** Runs the method under the guard. Keeps the call for the next leadership if it is skipped or interrupted. */
     @Nullable
     Object invoke(StartupCall call, Election.Body method) throws Throwable {
-        Object result = guard.invoke(electionName, () -> runToItsEnd(call, method));
+        Object result = guard.invoke(electionName, Election.Work.NEW, () -> runToItsEnd(call, method));
         if (result == Election.Skipped.CALL) {
             synchronized (this) {
                 pending.addFirst(call);

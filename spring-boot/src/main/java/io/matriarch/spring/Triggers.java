@@ -192,6 +192,11 @@ final class Triggers {
                 .findFirst();
     }
 
+    boolean isScheduled() {
+        return !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+                .isEmpty();
+    }
+
     private boolean hidesItsEvent() {
         return method.getParameterCount() == 0
                 && MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)

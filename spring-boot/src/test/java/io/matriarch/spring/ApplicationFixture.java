@@ -232,14 +232,18 @@ abstract class ApplicationFixture {
         return rival;
     }
 
-    /** Asks the leader to step down, as an operator does, and returns when it admits no more calls of {@link Guarded}. */
+    /** Asks the leader to step down, as an operator does, and returns when it has started to drain. */
     Leadership requestStepDown(ConfigurableApplicationContext leader) throws Exception {
         Leadership leadership = awaitLeadership(leader.getBean(Candidacy.class));
         String request = new HandoverRequest(leadership.term(), OptionalLong.empty(), Duration.ZERO).name();
         closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}))
                 .create(path + "/" + request, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        eventually(() -> assertThat(leader.getBean(Guarded.class).leadership()).isNotEqualTo(Optional.of(leadership)));
+        eventually(() -> assertThat(admitsNewWork(leader) && leadership.isCurrent()).isFalse());
         return leadership;
+    }
+
+    static boolean admitsNewWork(ConfigurableApplicationContext context) {
+        return context.getBean(Elections.class).find(Elections.DEFAULT).orElseThrow().admitsCalls();
     }
 
     /** Waits until the election has that many candidates, and returns their names. */

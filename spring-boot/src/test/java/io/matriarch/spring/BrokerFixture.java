@@ -28,6 +28,9 @@ abstract class BrokerFixture extends ApplicationFixture {
         @Autowired
         Journal journal;
 
+        @Autowired
+        Guarded guarded;
+
         @Value("${instance}")
         String instance;
 
@@ -41,7 +44,7 @@ abstract class BrokerFixture extends ApplicationFixture {
             if (order.equals("slow") && !CurrentLeadership.get().isCurrent()) {
                 throw new IllegalStateException("cut short");
             }
-            journal.add(instance + " " + order);
+            inThread(() -> guarded.run(() -> journal.add(instance + " " + order))).join(); // also during a drain
         }
 
         private void blockOn(String expected, String order) {

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.internal.znode.HandoverRequest;
 import io.matriarch.junit.VerifyTier;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +72,60 @@ class StepDownTest extends ApplicationFixture {
     }
 
     @Test
+    void drain_admitsCallsOnOtherThreads_whichCannotProlongIt() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=10m"));
+        Guarded guarded = context.getBean(Guarded.class);
+        guarded.run(() -> {
+            AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+            inThread(() -> guarded.run(() -> journal.add("part"))).join();
+            assertThat(journal.entries()).contains("part");
+            CompletableFuture<Void> unused = inThread(() -> guarded.run(() -> guarded.run(() -> {
+                journal.add("late");
+                journal.hang();
+            })));
+            journal.await("late");
+        });
+        assertThat(guarded.leadership()).as("a call that overlaps only late calls").isEmpty();
+        journal.release();
+        awaitCandidates(path, 0);
+    }
+
+    @Test
+    void job_isInterruptedOnlyIfTheInstanceStaysUnavailable() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Job.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=2s"));
+        journal.await("job");
+        AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+        AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+        // A job that was being closed would be interrupted later, and its replacement would have joined by now.
+        assertStillHeld(awaitLeadership(rival(path + "-other")));
+        ZooKeeper client = closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}));
+        assertThat(client.getChildren(path + "-jobs/job/instances", false)).hasSize(1);
+        assertThat(journal.entries()).doesNotContain("interrupted");
+        AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+        journal.await("interrupted");
+    }
+
+    @Test
+    void job_staysOutAfterAStepDown_althoughTheInstanceRecovers() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Job.class).properties(BOTH));
+        journal.release();
+        journal.await("job");
+        String election = path + "-jobs/job/instances";
+        String request = new HandoverRequest(0, OptionalLong.empty(), Duration.ofHours(1)).name();
+        ZooKeeper operator = closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}));
+        operator.create(election + "/" + request, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        awaitCandidates(election, 0);
+        AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+        awaitCandidates(path, 0);
+        AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+        assertStillHeld(awaitLeadership(context.getBean(Candidacy.class)));
+        rival(election);
+        assertThat(operator.getChildren(election, false)).hasSize(1);
+    }
+
+    @Test
     void drain_endsAtTheShutdownTimeout() throws Exception {
         ConfigurableApplicationContext context =
                 runLeader(application(Guarded.class).properties(BOTH, "matriarch.candidate.shutdown-timeout=100ms"));
@@ -82,7 +142,7 @@ class StepDownTest extends ApplicationFixture {
         CompletableFuture<Void> call = hangIn(context);
         journal.await("job");
         AvailabilityChangeEvent.publish(context, isBroken ? LivenessState.BROKEN : ReadinessState.REFUSING_TRAFFIC);
-        assertThat(context.getBean(Guarded.class).leadership()).isEmpty();
+        assertThat(admitsNewWork(context)).isFalse();
         assertStillHeld(awaitLeadership(context.getBean(Candidacy.class)));
         journal.release();
         call.join();
