@@ -183,7 +183,7 @@ public final class MemoryDisk {
     }
 
     /** Two entries of the log at a time, if it holds the position {@code after}. */
-    Event.LogRead read(Effect.ReadLog effect) {
+    public Event.LogRead read(Effect.ReadLog effect) {
         if (emptyBatches > 0) {
             emptyBatches--;
             return new Event.LogRead(effect.readId(), List.of(), Event.LogRead.Progress.MORE);

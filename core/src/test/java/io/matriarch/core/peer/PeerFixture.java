@@ -30,7 +30,9 @@ import io.matriarch.wire.txn.Txn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
@@ -61,9 +63,11 @@ public final class PeerFixture {
     private final long seed;
     private final Deque<Effect> lane = new ArrayDeque<>();
     private final List<Effect> effects = new ArrayList<>();
+    private final Map<LinkId, Integer> awaitedWritable = new HashMap<>();
     private Peer peer;
     private boolean isStorageHeld;
     private boolean areLogReadsHeld;
+    private boolean areSnapshotWritesHeld;
     private LinkId lastDialed;
     private boolean isStoring;
     private long millis;
@@ -275,6 +279,9 @@ public final class PeerFixture {
     // --- steps, time, disk ---------------------------------------------------------------------------------------
 
     public PeerFixture step(Event event) {
+        if (event instanceof Event.LinkWritable writable) {
+            awaitedWritable.computeIfPresent(writable.link(), (link, count) -> count == 1 ? null : count - 1);
+        }
         List<Effect> asked = List.copyOf(peer.step(now(), event));
         effects.addAll(asked);
         List<Event> answers = new ArrayList<>();
@@ -285,7 +292,13 @@ public final class PeerFixture {
                 lastDialed = connect.link();
             } else if (effect instanceof Effect.WriteSnapshot write) {
                 disk.write(write);
-                answers.add(new Event.SnapshotPieceWritten(write.snapshotId()));
+                if (!areSnapshotWritesHeld) {
+                    answers.add(new Event.SnapshotPieceWritten(write.snapshotId()));
+                }
+            } else if (effect instanceof Effect.AwaitWritable await) {
+                awaitedWritable.merge(await.link(), 1, Integer::sum);
+            } else if (effect instanceof Effect.SendSnapshotPiece send) {
+                awaitedWritable.merge(send.link(), 1, Integer::sum);
             } else if (effect instanceof Effect.CopyZnodes copy) {
                 disk.write(new Effect.WriteSnapshot(
                         copy.snapshotId(),
@@ -306,6 +319,17 @@ public final class PeerFixture {
         if (!isStorageHeld) {
             stored();
         }
+        return this;
+    }
+
+    /** Whether the host owes a LinkWritable for {@code link}. */
+    public boolean awaitsWritable(LinkId link) {
+        return awaitedWritable.containsKey(link);
+    }
+
+    /** From now on, the test reports when a piece of a snapshot is written. */
+    public PeerFixture holdSnapshotWrites() {
+        areSnapshotWritesHeld = true;
         return this;
     }
 

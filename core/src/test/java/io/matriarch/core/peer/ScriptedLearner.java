@@ -16,6 +16,7 @@ import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
+import io.matriarch.wire.quorum.TreeLimit;
 import java.util.List;
 
 /** A server on our quorum port; the test says each of its packets. One of Apache's unless {@link #ofOurs}. */
@@ -54,6 +55,16 @@ public final class ScriptedLearner {
     public ScriptedLearner ofOursThatSlowsDown() {
         capabilities = OURS | Capabilities.SLOWS_DOWN;
         return this;
+    }
+
+    /** A Matriarch server that reports its tree limit. */
+    public ScriptedLearner ofOursThatLimitsTree() {
+        capabilities = OURS | Capabilities.LIMITS_TREE;
+        return this;
+    }
+
+    public ScriptedLearner reportsTreeLimit(long bytes) {
+        return sends(new TreeLimit(new ServerId(sid), bytes).packet());
     }
 
     /** A Matriarch server without data. */
@@ -130,22 +141,25 @@ public final class ScriptedLearner {
         return takesSnapshot().ack(Zxid.of(leader.status().acceptedEpoch(), 0));
     }
 
-    /** Takes the pieces of a snapshot, and the batches of entries after it, until none follows. */
+    /** Takes the pieces of a snapshot, and the entries after it. */
     public ScriptedLearner takesSnapshot() {
-        int pieces = -1;
-        while (pieces < piecesSent()) {
-            pieces = piecesSent();
-            leader.step(new Event.LinkWritable(link));
+        return readsAll();
+    }
+
+    /** Reads until the leader has nothing more to send. */
+    public ScriptedLearner readsAll() {
+        while (leader.awaitsWritable(link)) {
+            readsWindow();
         }
         return this;
     }
 
-    private int piecesSent() {
-        return (int) leader.effects().stream()
-                .filter(effect -> (effect instanceof Effect.SendSnapshotPiece send
-                                && send.link().equals(link))
-                        || effect.equals(new Effect.AwaitWritable(link)))
-                .count();
+    /** Reads one piece of a snapshot or one window of transactions, if the leader waits for that. */
+    public ScriptedLearner readsWindow() {
+        if (leader.awaitsWritable(link)) {
+            leader.step(new Event.LinkWritable(link));
+        }
+        return this;
     }
 
     /** The whole way from FOLLOWERINFO to the ACK of NEWLEADER, with this last promise and history. */

@@ -5,27 +5,23 @@ import static io.matriarch.core.peer.Entries.path;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.Entries;
 import io.matriarch.core.peer.MemoryDisk;
-import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.StoredZnodes;
-import io.matriarch.core.port.TraceEvent;
-import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
-import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
-import io.matriarch.wire.client.Request;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.txn.DeleteTxn;
@@ -36,13 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZAB-R34 to ZAB-R36: replication without room for a second tree. */
+/** ZAB-R34 and ZAB-R35: replication without room for a second tree. */
 class FullHeapReplicationTest {
     private static final long WRITER = 0x200000000000001L;
-    private static final long QUIET = WRITER + 1;
 
     private static PeerFixture server(long sid, long replicationBytes) {
         PeerFixture server =
@@ -119,114 +112,6 @@ class FullHeapReplicationTest {
         assertThat(learner.peer().tree().find(path(z(1, 1)))).isNull();
     }
 
-    /** Server 4 is not a member: it was removed, or is about to be added. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 4})
-    void r36_largeWritesWaitForASynchronizingFollower_andSmallOnesOvertakeThem(long sid) {
-        PeerFixture leader = server(3, 300_000);
-        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
-        two.forwards(WRITER, 0, new Request.CreateSession(1000))
-                .forwards(QUIET, 0, new Request.CreateSession(1000))
-                .ack(z(2, 2));
-        ScriptedLearner joining = leader.learner(sid).followerInfo(1).ackEpoch(-1, Zxid.NONE);
-        for (int i = 1; i <= 6; i++) {
-            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
-                    .ack(leader.status().lastLogged());
-        }
-        two.forwards(WRITER, 7, new Request.SetData("/", Bytes.EMPTY, -1));
-        two.forwards(QUIET, 100, new Request.SetData("/", Bytes.EMPTY, -1));
-
-        assertThat(joining.takesSnapshot().ackNewLeader().got()).doesNotContain("CLOSED");
-        for (int i = 0; i < 6; i++) {
-            two.ack(leader.status().lastLogged());
-            joining.ack(leader.status().lastLogged());
-        }
-        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 2, 3, 4, 5, 6, 7);
-    }
-
-    @Test
-    void r36_noWriteWaitsForABackup() {
-        PeerFixture leader = server(3, 300_000);
-        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
-        two.forwards(WRITER, 0, new Request.CreateSession(1000)).ack(z(2, 1));
-        ScriptedLearner backup =
-                leader.learner(1_000_000_000).ofObservers().followerInfo(1).ackEpoch(-1, Zxid.NONE);
-        for (int i = 1; i <= 6; i++) {
-            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
-                    .ack(leader.status().lastLogged());
-        }
-
-        assertThat(leader.status().lastCommitted()).isEqualTo(z(2, 7));
-        assertThat(backup.got()).endsWith("CLOSED");
-        assertThat(leader.traced(TraceEvent.Warning.class))
-                .anySatisfy(warning -> assertThat(warning.text()).contains("server 1000000000", "-Xmx"));
-    }
-
-    @Test
-    void r36_aFollowerThatStallsInItsSnapshotDelaysWritesForOneTick() {
-        int tickMillis = 2_000;
-        Configuration all = PeerFixture.configuration(3, 3);
-        PeerConfig config = new PeerConfig(new ServerId(3), all, all, Limits.ofTicks(tickMillis, 20, 10));
-        PeerFixture leader = server(3, 300_000);
-        leader.restartWith(config.replicationBytes(300_000), leader.disk().recovered())
-                .step(new Event.TimePassed());
-        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
-        two.forwards(WRITER, 0, new Request.CreateSession(40_000)).ack(z(2, 1));
-        leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
-        for (int i = 1; i <= 3; i++) {
-            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[50_000]), -1))
-                    .ack(leader.status().lastLogged());
-        }
-        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 2));
-
-        leader.afterMillis(tickMillis + 100);
-
-        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 4));
-    }
-
-    @Test
-    void r36_aSessionThatWritesLittleWaitsForOneSecond() {
-        Configuration all = PeerFixture.configuration(3, 3);
-        PeerConfig config = new PeerConfig(new ServerId(3), all, all, Limits.ofTicks(4_000, 20, 10));
-        PeerFixture leader = server(3, 300_000);
-        leader.restartWith(config.replicationBytes(300_000), leader.disk().recovered())
-                .step(new Event.TimePassed());
-        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
-        two.forwards(WRITER, 0, new Request.CreateSession(40_000))
-                .forwards(QUIET, 0, new Request.CreateSession(40_000))
-                .ack(z(2, 2));
-        leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
-        for (int i = 1; i <= 2; i++) {
-            two.forwards(WRITER, i, new Request.SetData(path(z(1, 1)), Bytes.wrap(new byte[70_000]), -1))
-                    .ack(leader.status().lastLogged());
-        }
-        two.forwards(WRITER, 3, new Request.SetData("/", Bytes.EMPTY, -1));
-        two.forwards(QUIET, 100, new Request.SetData("/", Bytes.wrap(new byte[10_000]), -1));
-        two.forwards(QUIET, 101, new Request.SetData("/", Bytes.EMPTY, -1));
-        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1);
-
-        leader.afterMillis(1_100);
-        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 101);
-
-        two.ack(leader.status().lastLogged());
-        leader.afterMillis(3_000);
-        assertThat(leader.logged()).extracting(txn -> txn.header().cxid()).endsWith(1, 100, 101, 2, 3);
-    }
-
-    @Test
-    void r36_aSmallWriteDoesNotWaitForALaggingFollower() {
-        PeerFixture leader = server(3, 300_000);
-        ScriptedLearner two = leader.elected().learner(2).ofOurs().synchronizes(1, 1, z(1, 40));
-        leader.learner(1).ofOurs().synchronizes(1, 1, z(1, 40));
-        for (int i = 0; i < 90; i++) {
-            two.forwards(WRITER + i, 0, new Request.CreateSession(1000))
-                    .forwards(WRITER + i, 1, new Request.SetData("/", Bytes.wrap(new byte[1500]), -1))
-                    .ack(leader.status().lastLogged());
-        }
-
-        assertThat(leader.status().lastLogged()).isEqualTo(z(2, 180));
-    }
-
     @Test
     void aRestoreFromDisk_keepsTheFollowersUntilItIsLoaded() {
         PeerFixture leader = server(3, 3_000);
@@ -242,6 +127,21 @@ class FullHeapReplicationTest {
         assertThat(two.got()).endsWith("CLOSED");
         assertThat(leader.peer().tree().find("/restored")).isNotNull();
         assertThat(RestoredTree.marker(leader.peer().tree())).isEqualTo(Zxid.ofRestored(2));
+    }
+
+    @Test
+    void theReloadOfARestoreDoesNotCountAsLag() {
+        PeerFixture leader = server(3, 3_000);
+        ScriptedLearner two = leader.leadsWith(2).get(0);
+        leader.holdStorage().step(new Event.RestoreRequested(new DataTree(), false, new OneZnode()));
+        leader.stored(leader.unstored().size());
+        for (int tick = 0; tick < 2 * PeerFixture.SYNC_LIMIT; tick++) {
+            leader.afterMillis(PeerFixture.TICK);
+            two.echoesLast();
+        }
+
+        assertThat(two.got()).doesNotContain("CLOSED");
+        assertThat(leader.peer().inspection().memory().overload().count(Overload.LEARNER_BEHIND)).isZero();
     }
 
     private static final class OneZnode implements StoredZnodes {

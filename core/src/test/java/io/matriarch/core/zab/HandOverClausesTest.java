@@ -79,6 +79,17 @@ class HandOverClausesTest {
     }
 
     @Test
+    void r36_aFollowerThatIsBehindIsNotAwaited() {
+        PeerFixture leader = new PeerFixture(3, 3);
+        ScriptedLearner one = led(leader).get(0);
+        one.forwards(1, 0, new Request.CreateSession(1000)).ack(z(1, 1));
+        asks(leader.afterMillis(PeerFixture.TICK), 1);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        one.disconnects();
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
     void aFollowerThatDoesNotLeaveIsNotWaitedForForLong() {
         PeerFixture leader = new PeerFixture(3, 3);
         led(leader).get(0).disconnects();

@@ -24,23 +24,25 @@ import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-8.1 case 5 and ZAB-R11: a learner that missed more than memory holds is given it from the log on disk. */
 class LogDiffClausesTest {
     /** More entries than the window keeps: those up to (1, TRIMMED) are on disk only. */
-    private static final int TRIMMED = 5;
+    private static final int TRIMMED = 9;
 
-    private static final int ENTRIES = ReplicationConfig.DEFAULT.windowEntries() + TRIMMED;
-
-    /** Only the large entry exceeds this, and the first batch does not predict it. */
-    private static final MemoryBudget LIMIT = new MemoryBudget(1L << 30, 3_000);
-
-    private static final LogEntry LARGE =
-            entry(0, 0, z(1, 4), OpCode.SET_DATA, new SetDataTxn(path(z(1, 1)), Bytes.wrap(new byte[2000]), 1));
+    private static final ReplicationConfig WINDOW = ReplicationConfig.DEFAULT.withWindow(3, 0.33);
+    private static final int ENTRIES = WINDOW.windowEntries() + TRIMMED;
 
     private final PeerFixture leader = new PeerFixture(
-            3, 3, new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 3), List.of(LARGE), entries(1, 5, ENTRIES))));
+                    3, 3, new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 2), List.of(large(3)), entries(1, 4, ENTRIES))))
+            .with(WINDOW);
+
+    /** An entry that fills the send window. */
+    private static LogEntry large(int counter) {
+        return entry(0, 0, z(1, counter), OpCode.SET_DATA, new SetDataTxn(path(z(1, 1)), Bytes.wrap(new byte[600_000]), 1));
+    }
 
     private ScriptedLearner behind(long sid, Zxid p) {
         return leader.learner(sid).ofOurs().followerInfo(1).ackEpoch(-1, p);
@@ -64,8 +66,8 @@ class LogDiffClausesTest {
                         "COMMIT (1,3)");
         assertThat(leader.effects(Effect.AwaitWritable.class)).hasSize(1);
         assertThat(reads())
-                .as("nothing is read ahead of a learner that takes nothing")
-                .isEqualTo(1);
+                .as("only one batch is read ahead of a learner that takes nothing")
+                .isEqualTo(2);
         one.takesSnapshot();
         assertThat(one.got()).endsWith("PROPOSAL (1," + ENTRIES + ")", "COMMIT (1," + ENTRIES + ")", "NEWLEADER (2,0)");
         assertThat(one.got()).hasSize(2 + 2 * (ENTRIES - 1) + 1).doesNotHaveDuplicates();
@@ -84,19 +86,23 @@ class LogDiffClausesTest {
         assertThat(behind(1, z(1, 1)).got()).startsWith("LEADERINFO (2,0)", "SNAP (2,0)");
     }
 
-    @Test
-    void aLearnerGetsASnapshotIfTheLogIsTooLargeForItsHeap() {
-        leader.with(LIMIT).leadsWith(2);
-        ScriptedLearner one = behind(1, z(1, 1));
-        leader.step(new Event.LinkWritable(one.link()));
-        assertThat(one.got()).endsWith("CLOSED");
+    /** The first batch does not predict the large entries. */
+    @ParameterizedTest
+    @CsvSource({"true, CLOSED, 'SNAP (2,0)'", "false, 'NEWLEADER (2,0)', 'DIFF (1,12)'"})
+    void onlyALearnerThatBuffersTheDiffIsLimitedByItsHeap(boolean buffersAll, String end, String nextPlan) {
+        MemoryDisk disk = new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 3), List.of(large(4), large(5)), entries(1, 6, ENTRIES)));
+        PeerFixture small = new PeerFixture(3, 3, disk).with(WINDOW).with(new MemoryBudget(1L << 30, 1_000_000));
+        small.leadsWith(2);
+        ScriptedLearner one = buffersAll ? small.learner(1) : small.learner(1).ofOursThatSlowsDown();
+        assertThat(one.followerInfo(1).ackEpoch(-1, z(1, 1)).readsAll().got()).endsWith(end);
+        one.disconnects();
 
-        assertThat(behind(1, z(1, 1)).got()).contains("SNAP (2,0)");
+        assertThat(small.learner(1).followerInfo(1).ackEpoch(-1, z(1, 1)).got()).contains(nextPlan);
     }
 
     @Test
     void aDiffThatCostTheQuorumIsNotTriedAgainInTheNextEpoch() {
-        leader.with(LIMIT).elected();
+        leader.elected().disk().loseLogFrom(z(1, TRIMMED - 1));
         ScriptedLearner first = leader.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
         leader.step(new Event.LinkWritable(first.link()));
         assertThat(first.got()).endsWith("CLOSED");
@@ -113,7 +119,7 @@ class LogDiffClausesTest {
 
     @Test
     void severalLearnersAreGivenTheirsFromSeveralPointsAtOnceAndTheLeaderWorksOn() {
-        PeerFixture five = new PeerFixture(5, 5, new MemoryDisk().epochs(1, 1).log(entries(1, 1, ENTRIES)));
+        PeerFixture five = new PeerFixture(5, 5, leader.disk()).with(WINDOW);
         List<ScriptedLearner> quorum = five.leadsWith(3, 4);
         ScriptedLearner one = five.learner(1).ofOurs().followerInfo(1).ackEpoch(-1, z(1, 1));
         ScriptedLearner two = five.learner(2).followerInfo(1).ackEpoch(-1, z(1, 2));
@@ -149,7 +155,8 @@ class LogDiffClausesTest {
 
     @Test
     void r31_theSnapshotAfterAFailedDiffContainsNoEcho() {
-        leader.with(LIMIT).leadsWith(2);
+        leader.leadsWith(2);
+        leader.disk().loseLogFrom(z(1, TRIMMED - 1));
         leader.step(new Event.LinkWritable(behind(1, z(1, 1)).link()));
         ScriptedLearner one = leader.learner(1).ofOursThatKeepsAlive().followerInfo(1);
         one.ackEpoch(-1, z(1, 1)).sends(PacketType.KEEPALIVE, Zxid.ZERO, null);
@@ -160,8 +167,10 @@ class LogDiffClausesTest {
 
     @Test
     void aFailedDiffDoesNotPreventOneFromALaterPartOfTheLog() {
-        ScriptedLearner two = leader.with(LIMIT).leadsWith(2).get(0);
+        ScriptedLearner two = leader.leadsWith(2).get(0);
+        leader.disk().loseLogFrom(z(1, TRIMMED - 1));
         leader.step(new Event.LinkWritable(behind(1, z(1, 1)).link()));
+        leader.disk().loseLogFrom(z(3, 0));
         leader.client().connects(1000);
         two.ack(z(2, 1));
         assertThat(behind(1, z(1, TRIMMED - 1)).got()).contains("SNAP (2,1)");

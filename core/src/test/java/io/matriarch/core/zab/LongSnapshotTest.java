@@ -9,13 +9,12 @@ import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
+import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
-import io.matriarch.wire.quorum.QuorumPacket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,26 +22,6 @@ import org.junit.jupiter.api.Test;
 /** A snapshot takes its time: what follows it is kept meanwhile, but not without bound. */
 class LongSnapshotTest {
     private static final long SESSION = 0x100000000000001L;
-
-    @Test
-    void aLearnerIsDroppedIfTheLogMovesOnTooFarWhileItTakesASnapshot_andReadingTheLogIsDisabled() {
-        PeerFixture leader = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)))
-                .with(ReplicationConfig.DEFAULT.withWindow(ReplicationConfig.DEFAULT.windowEntries(), -1));
-        ScriptedLearner two = leader.leadsWith(2).get(0);
-        two.forwards(SESSION, 0, new Request.CreateSession(1000)).ack(z(2, 1));
-        ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE);
-        Bytes data = Bytes.wrap(new byte[QuorumPacket.DEFAULT_LENGTH_LIMIT - 100]);
-        int writes = (int) (ReplicationMemory.MAX_BACKLOG_BYTES / data.length()) + 1;
-        List<String> sent = new ArrayList<>();
-        for (int i = 1; i <= writes; i++) {
-            two.forwards(SESSION, i, new Request.SetData("/" + z(1, 1), data, -1))
-                    .ack(z(2, 1 + i));
-            sent.addAll(slow.got());
-            leader.forget();
-        }
-        assertThat(sent).endsWith("CLOSED").doesNotContain("NEWLEADER (2,0)");
-        assertThat(leader.status().learners()).isEqualTo(1);
-    }
 
     @Test
     void aLeaderWithALargeHeap_keepsMoreThanItsDiskBufferForALearner() {
@@ -57,6 +36,7 @@ class LongSnapshotTest {
                     .ack(z(2, 1 + i));
         }
         assertThat(slow.takesSnapshot().got()).doesNotContain("CLOSED").endsWith("NEWLEADER (2,0)");
+        assertThat(leader.effects(Effect.ReadLog.class)).isEmpty();
     }
 
     @Test
@@ -78,7 +58,7 @@ class LongSnapshotTest {
             assertThat(commits(slow)).hasSizeLessThan(before + 20);
         }
         assertThat(slow.got()).endsWith("NEWLEADER (2,0)");
-        assertThat(commits(slow))
+        assertThat(commits(slow.ackNewLeader().readsAll()))
                 .isEqualTo(IntStream.rangeClosed(2, last)
                         .mapToObj(i -> "COMMIT (2," + i + ")")
                         .toList());

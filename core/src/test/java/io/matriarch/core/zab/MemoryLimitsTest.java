@@ -1,13 +1,12 @@
 package io.matriarch.core.zab;
 
-import io.matriarch.core.database.Overload;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
-import io.matriarch.core.peer.MemoryDisk;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A leader rejects what the heap of the smallest member cannot hold. */
+/** A leader rejects what the heaps of its quorum cannot hold. */
 class MemoryLimitsTest {
     private static final long SESSION = 0x100000000000001L;
     private static final long LIMIT = 100_000;
@@ -46,10 +45,11 @@ class MemoryLimitsTest {
     private static final int CAPABLE = ScriptedLearner.OURS | Capabilities.LIMITS_TREE;
 
     private final PeerFixture leader = new PeerFixture(3, 3).with(BUDGET);
-    private final ScriptedLearner follower = leader.leadsWith(2).get(0);
+    private final ScriptedLearner follower = leader.elected().learner(2).ofOursThatLimitsTree().synchronizes(0, 0, Zxid.ZERO);
     private int cxid;
 
     MemoryLimitsTest() {
+        leader.forget();
         write(new Request.CreateSession(1000));
     }
 
@@ -91,7 +91,7 @@ class MemoryLimitsTest {
     void acceptsEverythingElseWhenTheTreeIsAboveTheLimit() {
         write(create("/acl", 0, acl(0, 2_000), 0));
         fill(i -> create("/n" + i, 10_000));
-        joins(1, LIMIT / 10);
+        follower.reportsTreeLimit(LIMIT / 10);
 
         assertThat(write(new Request.SetData("/n0", bytes(10_000), -1))).isZero();
         assertThat(write(new Request.SetData("/n0", bytes(9_000), -1))).isZero();
@@ -148,35 +148,7 @@ class MemoryLimitsTest {
         assertThat(leader.crashAndRestart().peer().tree().heapBytes()).isEqualTo(before);
     }
 
-    // --- the smallest member -------------------------------------------------------------------------------------
-
-    @Test
-    void appliesTheLimitOfAMemberUntilItReportsAnother() {
-        joins(1, LIMIT / 2).disconnects();
-        assertThat(write(create("/a", 60_000))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(warnings()).last().asString().contains("server 1");
-
-        joins(1, 10 * LIMIT);
-
-        assertThat(write(create("/a", 60_000))).isZero();
-        assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT);
-    }
-
-    @Test
-    void forgetsTheLimitOfAMemberThatReturnsAsAZooKeeperServer() {
-        joins(1, LIMIT / 2).disconnects();
-
-        leader.learner(1).followerInfo(1).ackEpoch(1, z(1, 1));
-
-        assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT);
-    }
-
-    @Test
-    void ignoresTheLimitOfAServerThatIsNotAMember() {
-        joins(9, 1);
-
-        assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT);
-    }
+    // --- reports of learners -------------------------------------------------------------------------------------
 
     @Test
     void aLearnerReportsItsLimitOnlyToALeaderWithTheCapability() {
@@ -188,25 +160,6 @@ class MemoryLimitsTest {
         assertThat(reportsTo(capable)).containsExactly(new TreeLimit(new ServerId(1), LIMIT));
     }
 
-    @Test
-    void anObserverMasterForwardsTheLimitsOfItsObserversOnlyToALeaderWithTheCapability() {
-        TreeLimit observers = new TreeLimit(new ServerId(4), 7);
-        for (boolean isCapable : new boolean[] {true, false}) {
-            PeerFixture master =
-                    new PeerFixture(2, 3, new MemoryDisk(), ObserverConfig.DEFAULT.withServed(true)).with(BUDGET);
-            ScriptedLeader upstream = isCapable
-                    ? capableLeaderOf(master)
-                    : master.turnsTo(3).accepts().leaderInfo(1);
-            upstream.diff(Zxid.ZERO).newLeader(1).upToDate();
-
-            master.observer(4)
-                    .sends(PacketType.OBSERVERINFO, Zxid.ZERO, info(4))
-                    .sends(observers.packet());
-
-            assertThat(reportsTo(upstream).contains(observers)).isEqualTo(isCapable);
-        }
-    }
-
     // --- other limits --------------------------------------------------------------------------------------------
 
     @Test
@@ -214,7 +167,7 @@ class MemoryLimitsTest {
         Request overwrite = new Request.SetData("/", bytes(50_000), -1);
         int accepted = 0;
         while (accepted < 100 && errorOf(propose(overwrite)) == ErrorCode.OK) {
-            accepted = leader.status().outstandingProposals(); // the leader delays the others
+            accepted = leader.status().outstandingProposals();
         }
 
         long replicationBytes = limits().ledger().limitBytes(HeapLedger.Buffer.REPLICATION);
@@ -235,28 +188,6 @@ class MemoryLimitsTest {
         write(new Request.CloseSession());
 
         assertThat(write(new Request.CreateSession(1000))).isZero();
-    }
-
-    @Test
-    void disconnectsABackupAsSoonAsItsSnapshotIsTooOldToCatchUpFrom() {
-        ScriptedLearner paused =
-                leader.learner(1_000_000_000).ofObservers().followerInfo(1).ackEpoch(-1, Zxid.NONE);
-
-        for (long written = 0; written <= BUDGET.heapBytes(); written += 50_000) {
-            write(new Request.SetData("/", bytes(50_000), -1));
-        }
-
-        assertThat(paused.got()).endsWith("CLOSED");
-    }
-
-    private ScriptedLearner joins(long sid, long limitBytes) {
-        return leader.learner(sid)
-                .sends(PacketType.FOLLOWERINFO, z(1, 0), info(sid))
-                .sends(new TreeLimit(new ServerId(sid), limitBytes).packet());
-    }
-
-    private static Bytes info(long sid) {
-        return new LearnerInfo(new ServerId(sid), LearnerInfo.PROTOCOL_VERSION, 0, CAPABLE).encode();
     }
 
     private static ScriptedLeader capableLeaderOf(PeerFixture learner) {
@@ -341,7 +272,7 @@ class MemoryLimitsTest {
 
     @Test
     void aFormerLeaderAppliesOnlyItsOwnLimit() {
-        joins(1, LIMIT / 2);
+        follower.reportsTreeLimit(LIMIT / 2);
         assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT / 2);
         leader.afterMillis(20 * PeerFixture.TICK);
         assertThat(leader.status().isServing()).isFalse();

@@ -16,13 +16,9 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R38: a synchronization continues from the log if the leader's memory no longer has the commits that it needs. */
 class OvertakenLearnerTest {
@@ -61,7 +57,7 @@ class OvertakenLearnerTest {
         }
     }
 
-    /** Waits until the leader stops delaying writes for a learner without progress, and then writes. */
+    /** Lets a second pass, and then writes. */
     private void overtake(int count) {
         for (int millis = 0; millis <= 1_000; millis += PeerFixture.TICK) {
             leader.afterMillis(PeerFixture.TICK);
@@ -76,7 +72,7 @@ class OvertakenLearnerTest {
     }
 
     private void requireComplete(ScriptedLearner learner) {
-        assertThat(learner.got())
+        assertThat(learner.readsAll().got())
                 .containsOnlyOnce("NEWLEADER (2,0)", "UPTODATE")
                 .doesNotContain("CLOSED");
         assertThat(learner.packets(PacketType.PROPOSAL))
@@ -87,73 +83,16 @@ class OvertakenLearnerTest {
                         .toList());
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, 30);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void r38_aLearnerThatStallsAtAnyPointJoinsOnOneConnection_whileWritesContinue(long seed) {
-        Random random = new Random(seed);
-        write(random.nextInt(40));
-        ScriptedLearner one = joins();
-        int stalls = 3;
-        for (int step = 0; step < 500 && one.packets(PacketType.UPTODATE).isEmpty(); step++) {
-            if ((step == 0 || random.nextInt(10) == 0) && stalls-- > 0) {
-                overtake(25 + random.nextInt(20));
-            }
-            // Without the throttle, this writer would be as fast as the transfer.
-            write(Math.min(2, 4 - (int) (cxid + 1 - leader.status().lastLogged().counter())));
-            leader.step(new Event.LinkWritable(one.link()));
-            two.ack(leader.status().lastLogged());
-            if (!one.packets(PacketType.NEWLEADER).isEmpty()) {
-                one.ack(z(2, 0));
-            }
-        }
-        requireComplete(one);
-    }
-
-    @Test
-    void r38_writesKeepAShareOfALongTransfer() {
-        ScriptedLearner one = joins();
-        overtake(200);
-        one.ack(z(2, 0));
-        write(30);
-        long throttledAt = leader.status().lastLogged().counter();
-        for (int batch = 0; batch < 20; batch++) {
-            leader.step(new Event.LinkWritable(one.link()));
-            two.ack(leader.status().lastLogged());
-        }
-        assertThat(leader.status().lastLogged().counter() - throttledAt)
-                .as("writes for 40 transferred entries")
-                .isBetween(9L, 11L);
-    }
-
-    /** The client's pings wait behind its write. The fixture's syncLimit is above all these bounds. */
-    @ParameterizedTest
-    @ValueSource(ints = {400, 800, 1_200})
-    void r36_aWriteWaitsForAQuarterOfItsSessionTimeout_alsoBehindOtherWrites(int timeoutMillis) {
-        ScriptedLearner one = joins();
-        overtake(200);
-        two.forwards(WRITER + 1, 0, new Request.CreateSession(timeoutMillis));
-        one.ack(z(2, 0));
-        write(20);
-        two.forwards(WRITER + 1, 7_777, new Request.SetData("/", Bytes.wrap(new byte[70_000]), -1));
-        assertThat(leader.afterMillis(timeoutMillis / 4 - 50).logged())
-                .noneMatch(txn -> txn.header().cxid() == 7_777);
-        assertThat(leader.afterMillis(50).logged()).anyMatch(txn -> txn.header().cxid() == 7_777);
-    }
-
     @Test
     void r6_anOlderLearnerGetsNoCommitBetweenNewLeaderAndUpToDate() {
         ScriptedLearner one = leader.learner(1).ofOurs().followerInfo(2).ackEpoch(-1, z(2, 1));
         overtake(30);
-        assertThat(one.ackNewLeader().got()).endsWith("CLOSED");
-        assertThat(one.packets(PacketType.PROPOSAL)).isEmpty();
+        assertThat(one.ackNewLeader().got()).containsSubsequence("UPTODATE", "PROPOSAL (2,2)");
+        requireComplete(one);
     }
 
     @Test
-    void r38_aZooKeeperLearnerContinuesBeforeNewLeader() {
+    void r38_aZooKeeperLearnerContinuesFromTheLog() {
         write(30);
         ScriptedLearner one = leader.learner(1).followerInfo(2).ackEpoch(-1, z(2, 1));
         overtake(30);
@@ -161,7 +100,7 @@ class OvertakenLearnerTest {
     }
 
     @Test
-    void r38_anOvertakenSnapshotIsCompleted_andNoLongerDelaysWrites() {
+    void r38_anOvertakenSnapshotIsCompleted() {
         writeLargeZnodes();
         ScriptedLearner one = leader.learner(1).followerInfo(2).ackEpoch(-1, Zxid.NONE);
         overtake(40);
@@ -184,26 +123,13 @@ class OvertakenLearnerTest {
         assertThat(leader.learner(1).synchronizes(2, -1, Zxid.NONE).got()).contains("UPTODATE");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void r38_onlyALearnerThatBuffersEverythingIsLimitedByItsHeap(boolean buffersAll) {
-        write(30);
-        ScriptedLearner one = buffersAll ? leader.learner(1).followerInfo(2).ackEpoch(-1, z(2, 1)) : joins();
-        overtake(200);
-        if (buffersAll) {
-            assertThat(one.takesSnapshot().got()).endsWith("CLOSED");
-        } else {
-            requireComplete(one.ackNewLeader());
-        }
-    }
-
     @Test
-    void r38_aLostConnectionEndsTheRead_andDelayedWritesResume() {
+    void r38_aLostConnectionEndsTheRead() {
         ScriptedLearner one = joins();
         overtake(40);
         one.ack(z(2, 0));
         write(15);
-        assertThat(leader.status().lastLogged()).isLessThan(z(2, 56));
+        assertThat(leader.disk().openReads()).isOne();
 
         one.disconnects();
 

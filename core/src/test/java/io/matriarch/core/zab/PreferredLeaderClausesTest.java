@@ -1,5 +1,6 @@
 package io.matriarch.core.zab;
 
+import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import io.matriarch.core.zab.leader.PreferredLeader;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Request;
 import io.matriarch.wire.quorum.LeadTransfer;
 import io.matriarch.wire.quorum.PacketType;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,20 @@ class PreferredLeaderClausesTest {
         ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers(9, true));
         ScriptedLearner two = joins(leader.learner(2).ofOursThatTransfers(5, true));
         pass(leader, STABLE_MILLIS, one, two);
+        assertThat(hasHandedOverTo(leader, 1)).isTrue();
+    }
+
+    @Test
+    void r36_aPreferredServerThatIsBehindDelaysNoWrite() {
+        PeerFixture leader = new PeerFixture(3, 3).with(new Standing(4, true)).elected();
+        ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers(5, true));
+        ScriptedLearner two = joins(leader.learner(2).ofOursThatTransfers(4, true));
+        pass(leader, STABLE_MILLIS - 2 * PeerFixture.TICK, one, two);
+        two.forwards(1, 0, new Request.CreateSession(1000)).ack(z(1, 1));
+        pass(leader, 3 * PeerFixture.TICK, one, two);
+
+        assertThat(two.forwards(2, 0, new Request.CreateSession(1000)).got()).endsWith("PROPOSAL (1,2)");
+        pass(leader, 2 * PeerFixture.TICK, one.ack(z(1, 2)), two);
         assertThat(hasHandedOverTo(leader, 1)).isTrue();
     }
 }

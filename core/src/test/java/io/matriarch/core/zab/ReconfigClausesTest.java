@@ -3,7 +3,6 @@ package io.matriarch.core.zab;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedClient;
@@ -12,7 +11,6 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.log.ActivationPackets;
-import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
@@ -21,10 +19,8 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.ForwardedRequest;
-import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.quorum.TreeLimit;
 import io.matriarch.wire.txn.ErrorTxn;
 import io.matriarch.wire.txn.SetDataTxn;
 import io.matriarch.wire.txn.Txn;
@@ -88,8 +84,8 @@ class ReconfigClausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, UPTODATE", "true, CLOSED"})
-    void r38_aReconfigurationIsNotSentFromTheLogAfterNewLeader(boolean reconfigures, String outcome) {
+    @CsvSource({"false, 'COMMIT (1,2)', UPTODATE", "true, UPTODATE, 'COMMITANDACTIVATE (1,2)'"})
+    void r38_aReconfigurationIsNotSentBetweenNewLeaderAndUpToDate(boolean reconfigures, String first, String second) {
         leader.peer().buffers().fixAt(30_000);
         ScriptedLearner slow =
                 leader.learner(4).ofOursThatSlowsDown().followerInfo(1).ackEpoch(-1, z(1, 1));
@@ -101,8 +97,7 @@ class ReconfigClausesTest {
             followers.forEach(follower -> follower.ack(leader.status().lastLogged()));
             leader.step(new Event.LinkWritable(slow.link())).afterMillis(PeerFixture.TICK / 5);
         }
-        assertThat(slow.ackNewLeader().takesSnapshot().got()).contains(outcome);
-        assertThat(leader.effects(Effect.ReadLog.class).isEmpty()).isEqualTo(reconfigures);
+        assertThat(slow.ackNewLeader().readsAll().got()).containsSubsequence(first, second).doesNotContain("CLOSED");
     }
 
     // --- the first configuration -------------------------------------------------------------------------------------
@@ -457,21 +452,5 @@ class ReconfigClausesTest {
         follower.followerInfo(1, FIRST_VERSION).ackEpoch(1, z(1, 2)).ackNewLeader();
         assertThat(committed().version()).isEqualTo(z(1, 2).value());
         assertThat(committed().members()).doesNotContainKey(new ServerId(1));
-    }
-
-    @Test
-    void theTreeLimitOfARemovedMemberIsLifted() {
-        one.disconnects();
-        int capabilities = ScriptedLearner.OURS | Capabilities.LIMITS_TREE;
-        LearnerInfo info = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, capabilities);
-        leader.learner(1)
-                .sends(PacketType.FOLLOWERINFO, z(1, 0), info.encode())
-                .sends(new TreeLimit(new ServerId(1), 50_000).packet());
-        MemoryLimits limits = leader.peer().inspection().memory();
-        assertThat(limits.treeLimitBytes()).isEqualTo(50_000);
-        asks(null, "1", null, -1);
-        two.ack(z(1, 2));
-        leader.afterMillis(PeerFixture.TICK);
-        assertThat(limits.treeLimitBytes()).isEqualTo(limits.budget().treeLimitBytes());
     }
 }

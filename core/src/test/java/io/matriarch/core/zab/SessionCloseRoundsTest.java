@@ -39,7 +39,7 @@ class SessionCloseRoundsTest {
             }
         }
         assertThat(leader.peer().tree().ephemeralCount()).isEqualTo(7);
-        return two;
+        return two.readsAll();
     }
 
     private ScriptedLearner allClose(ScriptedLearner two) {

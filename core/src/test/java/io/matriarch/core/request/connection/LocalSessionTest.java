@@ -111,13 +111,11 @@ class LocalSessionTest {
         TestClient client = server.connected();
         client.send(new Request.Sync("/"));
         client.create("/held");
-        for (int i = 0; i < 5; i++) {
-            server.pass(9_000);
-            client.send(-2, OpCode.PING, Bytes.EMPTY);
-        }
+        server.pass(9_000);
+        client.send(-2, OpCode.PING, Bytes.EMPTY);
+        server.pass(9_000);
+        assertThat(client.received()).as("the deadline of the sync").containsExactly("closed");
         assertThat(server.clientService.isLocal(client.sessionId)).isTrue();
-        server.settle();
-        assertThat(client.received()).hasSize(7).startsWith("#1 0", "#2 0 /held", "#-2 0");
     }
 
     @Test

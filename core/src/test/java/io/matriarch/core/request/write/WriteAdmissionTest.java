@@ -157,7 +157,7 @@ class WriteAdmissionTest {
         write(producer, create("/again", 500, 0));
         write(session(), create("/other", 500, 0));
 
-        assertThat(log).hasSize(2).last().asString().contains("0x2", "10.0.0.1", "/other", "tree limit", "3 rejected");
+        assertThat(log).hasSize(2).last().asString().contains("0x2", "10.0.0.1", "/other", "tree limit", "(3 since");
     }
 
     @Test

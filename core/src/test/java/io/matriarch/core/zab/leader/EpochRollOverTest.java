@@ -79,4 +79,13 @@ class EpochRollOverTest {
         leader.step(new Event.TransferRequested(1, new ServerId(2)));
         assertThat(leader.effects(Effect.TransferAnswered.class).get(0).text()).contains("epoch");
     }
+
+    @Test
+    void r36_aLearnerThatIsBehindIsNotAwaited() {
+        joins(1);
+        startRollOver();
+        leader.afterMillis(PeerFixture.TICK);
+        two.ackEpoch(2, z(2, 2)).ack(z(3, 0));
+        assertThat(leader.traced(TraceEvent.EpochRolledOver.class)).hasSize(1);
+    }
 }

@@ -93,6 +93,7 @@ class LearnerLinksTest {
                         3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 10)))
                 .with(ReplicationConfig.DEFAULT.withWindow(2, 1))
                 .elected();
+        elected.peer().buffers().fixAt(100); // a send window of one entry
         ScriptedLearner one = elected.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
         assertThat(elected.disk().openReads()).isEqualTo(1);
         one.disconnects();
@@ -100,7 +101,7 @@ class LearnerLinksTest {
     }
 
     @Test
-    void r10_aLearnerWhoseMissingCommitsWereEvictedIsNotMadeUpToDate() {
+    void r10_aLearnerWhoseMissingCommitsWereEvictedGetsThemFromTheLog() {
         PeerFixture server = PeerFixture.withHistory(3, 3).with(new MemoryBudget(20_000, 20_000));
         ScriptedLearner fast = server.leadsWith(2).get(0);
         ScriptedLearner slow = server.learner(1).followerInfo(1).ackEpoch(1, z(1, 2));
@@ -108,6 +109,6 @@ class LearnerLinksTest {
             fast.forwards(7, counter, ScriptedClient.create("/a", 0))
                     .ack(server.status().lastLogged());
         }
-        assertThat(slow.ackNewLeader().got()).endsWith("NEWLEADER (2,0)", "CLOSED");
+        assertThat(slow.ackNewLeader().readsAll().packets(PacketType.PROPOSAL)).doesNotHaveDuplicates().hasSize(500);
     }
 }

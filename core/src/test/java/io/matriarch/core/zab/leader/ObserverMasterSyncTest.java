@@ -45,6 +45,7 @@ class ObserverMasterSyncTest {
 
     @Test
     void aDisconnectEndsTheLogRead() {
+        master.peer().buffers().fixAt(3L * HELD_BACK_BYTES); // a send window of one entry
         ScriptedLearner observer = master.observer(5).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
         assertThat(master.disk().openReads()).isEqualTo(1);
         observer.disconnects();

@@ -1,14 +1,17 @@
 package io.matriarch.core.zab.log;
 
-import java.util.List;
-import java.util.ArrayList;
 import static io.matriarch.core.peer.Entries.entries;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.core.zab.ZabFixture;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,5 +79,18 @@ class RecentCommitsTest {
         List<LogEntry> visited = new ArrayList<>();
         window.visitAfter(after, entry -> !entry.zxid().isAfter(upTo) && visited.add(entry));
         return visited;
+    }
+
+    @Test
+    void aReplacementTakesOverThePins() {
+        History history = ZabFixture.zab(effect -> {}, new Now(0, 0)).history();
+        history.recentCommits().pin();
+        history.release(new Now(0, 0));
+        history.recentCommits().unpin();
+
+        entries(5, 1, ReplicationConfig.DEFAULT.windowEntries() + 1).forEach(history.recentCommits()::addInBatch);
+        history.recentCommits().trim();
+
+        assertThat(history.recentCommits().base()).isEqualTo(z(5, 1));
     }
 }

@@ -1,0 +1,96 @@
+package io.matriarch.core.request.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.database.Overload;
+import io.matriarch.core.request.connection.Senders.Sender;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.Request;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** ADR 14: a request has one deadline, wherever it waits, and its session stays alive until then. */
+class RequestDeadlineTest {
+    private static final int TIMEOUT = Senders.TIMEOUT_MILLIS;
+
+    private final Senders host = new Senders();
+
+    private void runWithPings(Sender sender, int millis) {
+        for (int passed = 0; passed < millis; passed += 1_000) {
+            sender.client.send(Reply.XID_PING, OpCode.PING, Bytes.EMPTY);
+            host.run(1_000);
+        }
+    }
+
+    @Test
+    void aWriteThatDoesNotCommitClosesTheConnection_andKeepsTheSession() {
+        Sender writer = host.connect(Senders.write(0), 0);
+        host.run(TIMEOUT / 2);
+        host.commits = false;
+        writer.client.create("/a");
+        runWithPings(writer, TIMEOUT);
+        assertThat(writer.isClosed).isFalse();
+
+        runWithPings(writer, 1_000);
+        host.server.settle();
+
+        assertThat(writer.isClosed).isTrue();
+        assertThat(host.server.tree.hasSession(writer.client.sessionId)).isTrue();
+        assertThat(host.ledger.overload().count(Overload.DEADLINE_EXCEEDED)).isOne();
+        assertThat(host.warnings).singleElement().asString().contains(Long.toHexString(writer.client.sessionId), "a commit");
+    }
+
+    @Test
+    void eachResponseRestartsTheDeadline() {
+        Sender writer = host.connect(Senders.write(0), 4);
+        host.commits = false;
+        for (int i = 0; i < 3; i++) {
+            runWithPings(writer, TIMEOUT - 1_000);
+            host.server.settleOne();
+        }
+
+        assertThat(writer.isClosed).isFalse();
+    }
+
+    @Test
+    void aClientThatWaitsForMemoryIsKeptAlive_andTheWaitCountsTowardItsDeadline() {
+        List<Sender> holders = host.connect(2, Senders.write(900_000), 2);
+        Sender waiting = host.connect(Senders.write(900_000), 1);
+        host.commits = false;
+        host.run(TIMEOUT / 2 - 1_000);
+        assertThat(waiting.keepAlives).isZero();
+        assertThat(host.warnings).singleElement().asString().contains(Long.toHexString(waiting.client.sessionId), "memory");
+
+        host.server.clientService.drainActivity();
+        host.run(3_000);
+        assertThat(waiting.keepAlives).isOne();
+        assertThat(holders).as("clients that wait for a commit").allMatch(holder -> holder.keepAlives == 0);
+        assertThat(host.server.clientService.drainActivity()).anyMatch(activity -> activity.sessionId() == waiting.client.sessionId);
+
+        host.server.settle();
+        host.run(TIMEOUT / 2 - 1_000);
+        assertThat(waiting.unsent).isZero();
+        assertThat(waiting.isClosed).isTrue();
+    }
+
+    @Test
+    void theTimeInWhichAClientDoesNotReadDoesNotCount() {
+        host.connect(new Request.SetData("/", Bytes.wrap(new byte[1_000_000]), -1), 1);
+        host.run(100);
+        Sender reader = host.connect(new Request.GetData("/", false), 0);
+        reader.reads = false;
+        for (int i = 0; i < 10; i++) {
+            reader.client.frame(reader.frame);
+        }
+        runWithPings(reader, TIMEOUT + 2_000);
+        assertThat(host.server.clientService.requestBytes()).isPositive();
+
+        reader.reads = true;
+        host.run(2_000);
+
+        assertThat(reader.isClosed).isFalse();
+        assertThat(host.server.clientService.requestBytes()).isZero();
+    }
+}

@@ -1,0 +1,81 @@
+package io.matriarch.core.zab.leader;
+
+import static io.matriarch.core.peer.Entries.z;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.peer.PeerFixture;
+import io.matriarch.core.peer.ScriptedLearner;
+import io.matriarch.core.zab.leader.BusyLeader.Kind;
+import org.junit.jupiter.api.Test;
+
+/** ZAB-R36: a synchronization pauses while commits are slower than usual. */
+class TransferPacerTest {
+    private static final int USUAL_MILLIS = 2;
+    private static final int SLOW_MILLIS = 10;
+
+    private final BusyLeader leader = new BusyLeader(1_000);
+    private final ScriptedLearner active = leader.join(Kind.OBSERVER);
+    private final ScriptedLearner joining;
+
+    TransferPacerTest() {
+        leader.write(40, 3_000);
+        commitIn(USUAL_MILLIS, 40);
+        joining = leader.connect(Kind.FOLLOWER, z(2, 1));
+    }
+
+    private void commitIn(int millis, int count) {
+        for (int i = 0; i < count; i++) {
+            leader.proposeOverwrite(0);
+            leader.server.afterMillis(millis);
+            leader.commit();
+        }
+    }
+
+    /** The simulated time between reading one window and receiving the next. */
+    private int pauseMillis(ScriptedLearner learner) {
+        learner.readsWindow();
+        int millis = 0;
+        while (!leader.server.awaitsWritable(learner.link())) {
+            leader.server.afterMillis(1);
+            assertThat(++millis).isLessThanOrEqualTo(PeerFixture.TICK / 2);
+        }
+        return millis;
+    }
+
+    @Test
+    void r36_thePauseGrowsWhileCommitsAreSlow_andEndsWhenTheyRecover() {
+        commitIn(USUAL_MILLIS + 1, 10);
+        assertThat(pauseMillis(joining)).isZero();
+
+        commitIn(SLOW_MILLIS, 1);
+        int first = pauseMillis(joining);
+        assertThat(first).isPositive();
+        commitIn(SLOW_MILLIS, 5);
+        assertThat(pauseMillis(joining)).isGreaterThan(first).isLessThanOrEqualTo(4 * SLOW_MILLIS);
+
+        commitIn(USUAL_MILLIS, 60);
+        assertThat(pauseMillis(joining)).isZero();
+    }
+
+    @Test
+    void r36_pausesThatDoNotHelpEnd() {
+        commitIn(SLOW_MILLIS, 80);
+
+        assertThat(pauseMillis(joining)).isZero();
+    }
+
+    @Test
+    void r36_nothingPausesWithoutWrites() {
+        commitIn(SLOW_MILLIS, 5);
+        leader.pass(PeerFixture.TICK);
+
+        assertThat(pauseMillis(joining)).isZero();
+    }
+
+    @Test
+    void r36_aLearnerThatServesClientsIsNotPaused() {
+        commitIn(SLOW_MILLIS, 5);
+
+        assertThat(pauseMillis(active)).isZero();
+    }
+}
