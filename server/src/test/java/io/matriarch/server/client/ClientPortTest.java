@@ -7,6 +7,7 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.Loopback;
@@ -170,9 +171,9 @@ class ClientPortTest {
             caller.out.flush();
 
             LinkId link = events.next(Event.ClientLinkUp.class).link();
-            assertThat(events.next(Event.ClientFrame.class))
+            assertThat(nextFrame())
                     .isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {7, 8, 9})));
-            assertThat(events.next(Event.ClientFrame.class))
+            assertThat(nextFrame())
                     .isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {5})));
             onLoop(link, client -> {
                 client.send(new Reply(1, 1, 0, null), new JuteWriter());
@@ -186,10 +187,11 @@ class ClientPortTest {
     void frameOfJuteMaxBufferIsTakenAndOneByteMoreClosesBeforeItArrives() throws Exception {
         try (Caller caller = new Caller(port)) {
             caller.out.writeInt(ServerConfig.DEFAULT_JUTE_MAX_BUFFER);
-            caller.out.write(new byte[ServerConfig.DEFAULT_JUTE_MAX_BUFFER]);
-            caller.out.flush();
+            caller.out.write(new byte[RequestSize.HEADER_BYTES]);
             events.next(Event.ClientLinkUp.class);
-            assertThat(events.next(Event.ClientFrame.class).frame().length())
+            onLoop(events.next(Event.RequestArriving.class).link(), ClientLink::admit);
+            caller.out.write(new byte[ServerConfig.DEFAULT_JUTE_MAX_BUFFER - RequestSize.HEADER_BYTES]);
+            assertThat(events.nextSkipping(Event.RequestArriving.class, Event.ClientFrame.class).frame().length())
                     .isEqualTo(ServerConfig.DEFAULT_JUTE_MAX_BUFFER);
 
             caller.out.writeInt(ServerConfig.DEFAULT_JUTE_MAX_BUFFER + 1);
@@ -260,16 +262,16 @@ class ClientPortTest {
             first.ping();
             second.ping();
             events.next(Event.ClientLinkUp.class);
-            events.next(Event.ClientFrame.class);
+            nextFrame();
             events.next(Event.ClientLinkUp.class);
-            events.next(Event.ClientFrame.class);
+            nextFrame();
             try (Caller third = new Caller(port)) {
                 assertThat(third.readAll()).isEmpty();
             }
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .contains("refused a connection from 127.0.0.1", "maxClientCnxns=2");
             first.ping();
-            events.next(Event.ClientFrame.class);
+            nextFrame();
         }
     }
 
@@ -314,7 +316,7 @@ class ClientPortTest {
         try (Caller caller = new Caller(port)) {
             caller.ping();
             LinkId link = events.next(Event.ClientLinkUp.class).link();
-            events.next(Event.ClientFrame.class);
+            nextFrame();
             // More requests stay unread in our socket: closing must not destroy the answer on its way.
             onLoop(link, client -> client.pause());
             caller.ping();
@@ -339,7 +341,7 @@ class ClientPortTest {
             scanAt(now + TimeUnit.SECONDS.toNanos(12));
             assertThat(silent.readAll()).isEmpty();
             late.ping();
-            assertThat(events.next(Event.ClientFrame.class)).isNotNull();
+            assertThat(nextFrame()).isNotNull();
         }
     }
 
@@ -422,22 +424,23 @@ class ClientPortTest {
             }
         }
         events.next(Event.ClientLinkUp.class);
-        events.next(Event.ClientFrame.class);
+        nextFrame();
         return true;
     }
 
     @Test
-    void aStalledLargeRequestDoesNotDelayASmallerOne() throws Exception {
+    void aRequestThatIsNotAdmittedDoesNotDelayAnotherConnection() throws Exception {
         open(builder -> builder.memory(MemoryBudget.of(32 * 20_000, 0)));
         try (Caller stalled = new Caller(port);
                 Caller other = new Caller(port)) {
             stalled.out.write(ByteBuffer.allocate(100).putInt(1_000_000).array());
             events.next(Event.ClientLinkUp.class);
-            other.out.writeInt(100_000);
-            other.out.write(new byte[100_000]);
+            assertThat(events.next(Event.RequestArriving.class).size().frameBytes()).isEqualTo(1_000_000);
+            other.out.writeInt(10_000);
+            other.out.write(new byte[10_000]);
             events.next(Event.ClientLinkUp.class);
 
-            assertThat(events.next(Event.ClientFrame.class).frame().length()).isEqualTo(100_000);
+            assertThat(nextFrame().frame().length()).isEqualTo(10_000);
         }
     }
 
@@ -446,21 +449,37 @@ class ClientPortTest {
         open(builder -> builder.memory(MemoryBudget.of(32 * 20_000, 0)));
         try (Caller caller = new Caller(port)) {
             LinkId link = begin(caller, 10_000);
+            events.endCredit();
             for (int i = 0; i < 200; i++) {
                 caller.ping();
             }
             caller.socket.shutdownOutput();
 
             for (int i = 0; i < 200; i++) {
-                Event next = events.next(Event.class);
-                while (next instanceof Event.ClientDelayed) {
-                    next = events.next(Event.class);
-                }
-                assertThat(next).isInstanceOf(Event.ClientFrame.class);
+                nextFrame();
                 onLoop(link, client -> client.send(Reply.failed(0, 0, 0), new JuteWriter()));
             }
 
             assertThat(caller.readAll().length).isGreaterThan(200 * 20);
+        }
+    }
+
+    @Test
+    void aKeepAliveIsAPingResponseThatAnswersNoRequest() throws Exception {
+        try (Caller caller = new Caller(port)) {
+            LinkId link = begin(caller, 10_000);
+            caller.in.skipNBytes(caller.in.readInt());
+            caller.ping();
+            nextFrame();
+            caller.socket.shutdownOutput();
+
+            onLoop(link, ClientLink::keepAlive);
+            onLoop(link, client -> client.send(Reply.failed(5, 0, 0), new JuteWriter()));
+
+            ByteBuffer responses = ByteBuffer.wrap(caller.readAll());
+            assertThat(responses.remaining()).isEqualTo(40);
+            assertThat(responses.getInt(4)).isEqualTo(Reply.XID_PING);
+            assertThat(responses.getInt(24)).isEqualTo(5);
         }
     }
 
@@ -509,11 +528,21 @@ class ClientPortTest {
         }
     }
 
+    /** Admits the next request if it is announced, and returns its frame. */
+    private Event.ClientFrame nextFrame() throws InterruptedException {
+        Event next = events.next(Event.class);
+        if (next instanceof Event.RequestArriving request) {
+            onLoop(request.link(), ClientLink::admit);
+            return events.nextSkipping(Event.RequestArriving.class, Event.ClientFrame.class);
+        }
+        return (Event.ClientFrame) next;
+    }
+
     /** Answers the caller's first frame with session 7. */
     private LinkId begin(Caller caller, int timeoutMillis) throws Exception {
         caller.ping();
         LinkId link = events.next(Event.ClientLinkUp.class).link();
-        events.next(Event.ClientFrame.class);
+        nextFrame();
         ConnectResponse granted = new ConnectResponse(timeoutMillis, 7, Bytes.wrap(new byte[16]), true, false);
         onLoop(link, client -> client.send(granted, new JuteWriter()));
         return link;
@@ -552,8 +581,7 @@ class ClientPortTest {
         }
 
         void ping() throws IOException {
-            out.writeInt(8);
-            out.writeLong(11);
+            out.write(ByteBuffer.allocate(12).putInt(8).putLong(11).array());
             out.flush();
         }
 

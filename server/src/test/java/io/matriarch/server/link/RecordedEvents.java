@@ -14,6 +14,17 @@ public final class RecordedEvents implements EventQueue {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final BlockingQueue<TraceEvent> traces = new LinkedBlockingQueue<>();
     private long lastLink;
+    private volatile boolean hasCredit = true;
+
+    /** From now on, every request must be admitted. */
+    public void endCredit() {
+        hasCredit = false;
+    }
+
+    @Override
+    public boolean takeRequestCredit(long heapBytes) {
+        return hasCredit;
+    }
 
     @Override
     public void add(Event event) {

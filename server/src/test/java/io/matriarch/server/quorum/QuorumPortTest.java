@@ -356,7 +356,7 @@ class QuorumPortTest {
     }
 
     @Test
-    void learnersShareQueuedProposalsAndReceiveThemInOrder() throws Exception {
+    void eachLearnerReceivesItsBacklogInOrder_andIsWritableOnlyThen() throws Exception {
         onLoop(quorum::listen);
         List<QuorumPacket> proposals = new ArrayList<>();
         for (int zxid = 0; zxid < 40; zxid++) {
@@ -364,7 +364,7 @@ class QuorumPortTest {
         }
         List<Socket> learners = new ArrayList<>();
         List<LinkId> ids = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < 2; i++) {
             learners.add(dial());
             ids.add(events.next(Event.LearnerLinkUp.class).link());
             onLink(ids.get(i), link -> {
