@@ -28,7 +28,9 @@ class ReplicationLagTest {
         leader.pass(TICK, slow);
         assertThat(leader.count(Overload.LEARNER_BEHIND)).isZero();
 
-        leader.pass((SYNC_LIMIT - 1) * TICK, slow);
+        leader.pass(TICK, slow);
+        slow.ack(z(2, 2)); // a follower without any progress meets the timeout of ZAB-10.3 first
+        leader.pass((SYNC_LIMIT - 2) * TICK, slow);
         assertThat(leader.warnings()).singleElement().asString().contains("10.0.0.", "ms behind");
         assertThat(slow.got()).doesNotContain("CLOSED");
 
