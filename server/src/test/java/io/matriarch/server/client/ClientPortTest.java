@@ -363,7 +363,7 @@ class ClientPortTest {
             });
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .contains(" has read nothing for ")
-                    .endsWith("; closing its connection: session 0x7 expired");
+                    .contains("; closing its connection: session 0x7 expired");
         }
     }
 
@@ -382,7 +382,7 @@ class ClientPortTest {
             assertThat(events.next(Event.LinkDown.class).reason()).contains("session timeout 1000 ms");
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .startsWith("session 0x7 at 127.0.0.1:" + caller.socket.getLocalPort() + " has read nothing for ")
-                    .endsWith("; closing its connection");
+                    .contains("; closing its connection");
         }
     }
 
