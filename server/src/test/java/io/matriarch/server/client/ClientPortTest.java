@@ -465,25 +465,6 @@ class ClientPortTest {
     }
 
     @Test
-    void aKeepAliveIsAPingResponseThatAnswersNoRequest() throws Exception {
-        try (Caller caller = new Caller(port)) {
-            LinkId link = begin(caller, 10_000);
-            caller.in.skipNBytes(caller.in.readInt());
-            caller.ping();
-            nextFrame();
-            caller.socket.shutdownOutput();
-
-            onLoop(link, ClientLink::keepAlive);
-            onLoop(link, client -> client.send(Reply.failed(5, 0, 0), new JuteWriter()));
-
-            ByteBuffer responses = ByteBuffer.wrap(caller.readAll());
-            assertThat(responses.remaining()).isEqualTo(40);
-            assertThat(responses.getInt(4)).isEqualTo(Reply.XID_PING);
-            assertThat(responses.getInt(24)).isEqualTo(5);
-        }
-    }
-
-    @Test
     void refusesMoreConnectionsThanTheHeapAllows() throws Exception {
         open(builder -> builder.memory(MemoryBudget.of(4000, 0)));
         try (Caller first = new Caller(port)) {

@@ -2,13 +2,14 @@ package io.matriarch.core.request.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.Overload;
+import io.matriarch.core.request.TestClient;
 import io.matriarch.core.request.connection.Senders.Sender;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** ADR 14: a request has one deadline, wherever it waits, and its session stays alive until then. */
@@ -55,24 +56,41 @@ class RequestDeadlineTest {
     }
 
     @Test
-    void aClientThatWaitsForMemoryIsKeptAlive_andTheWaitCountsTowardItsDeadline() {
-        List<Sender> holders = host.connect(2, Senders.write(900_000), 2);
+    void aClientThatWaitsForMemoryKeepsItsSession_andTheWaitCountsTowardItsDeadline() {
+        host.connect(2, Senders.write(900_000), 2);
         Sender waiting = host.connect(Senders.write(900_000), 1);
         host.commits = false;
         host.run(TIMEOUT / 2 - 1_000);
-        assertThat(waiting.keepAlives).isZero();
+        assertThat(waiting.isWaiting).isTrue();
         assertThat(host.warnings).singleElement().asString().contains(Long.toHexString(waiting.client.sessionId), "memory");
 
         host.server.clientService.drainActivity();
         host.run(3_000);
-        assertThat(waiting.keepAlives).isOne();
-        assertThat(holders).as("clients that wait for a commit").allMatch(holder -> holder.keepAlives == 0);
         assertThat(host.server.clientService.drainActivity()).anyMatch(activity -> activity.sessionId() == waiting.client.sessionId);
 
         host.server.settle();
         host.run(TIMEOUT / 2 - 1_000);
         assertThat(waiting.unsent).isZero();
         assertThat(waiting.isClosed).isTrue();
+    }
+
+    @Test
+    void aClientThatWaitsForOutputMemoryGetsPingResponsesUntilItsDeadline() {
+        host.connect(TestClient.create(OpCode.CREATE, "/" + "n".repeat(100_000), 2), 10);
+        host.run(1_000);
+        Sender reader = host.connect(new Request.Ping(), 0);
+        host.ledger.setHostOutputBytes(host.ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        reader.client.send(new Request.GetChildren("/", false, false));
+        for (int i = 0; i < 3; i++) {
+            reader.unsent++;
+            host.run(TIMEOUT / 3);
+            assertThat(reader.client.received()).containsExactly("#-2 0");
+        }
+
+        host.run(1_000);
+
+        assertThat(reader.isClosed).isTrue();
+        assertThat(host.warnings).hasSize(2).allMatch(text -> text.contains("responses of other clients"));
     }
 
     @Test

@@ -42,7 +42,6 @@ final class Senders {
         boolean withholdsLastByte;
         boolean reads = true;
         int answered;
-        int keepAlives;
         boolean isWaiting;
         boolean isClosed;
         private boolean isPaused;
@@ -133,8 +132,6 @@ final class Senders {
                 senders.get(admit.link()).isWaiting = false;
             } else if (effect instanceof Effect.SendReply send) {
                 senders.get(send.link()).answered++;
-            } else if (effect instanceof Effect.KeepAlive ping) {
-                senders.get(ping.link()).keepAlives++;
             } else if (effect instanceof Effect.CloseLink close) {
                 senders.get(close.link()).isClosed = true;
             } else if (effect instanceof Effect.PauseReads pause) {

@@ -49,6 +49,16 @@ class ReplicationLagTest {
     }
 
     @Test
+    void r36_aFollowerThatAcknowledgesNothingIsCountedAsSlow() {
+        ScriptedLearner hanging = leader.join(Kind.FOLLOWER);
+        leader.write(1, 0);
+
+        leader.pass((SYNC_LIMIT + 1) * TICK, hanging);
+
+        assertThat(leader.count(Overload.LEARNER_DROPPED)).isOne();
+    }
+
+    @Test
     void r36_theTimeOfTheSynchronizationDoesNotCountAsLag() {
         ScriptedLearner slow = leader.connect(Kind.ZOOKEEPER_FOLLOWER, leader.committed());
         leader.write(10, 3_000);
