@@ -7,6 +7,7 @@ import io.matriarch.bench.compare.CompareCommand;
 import io.matriarch.bench.elections.ElectionsCommand;
 import io.matriarch.bench.fairness.FairnessCommand;
 import io.matriarch.bench.join.JoinCommand;
+import io.matriarch.bench.minority.MinorityCommand;
 import io.matriarch.bench.reconnect.ReconnectCommand;
 import io.matriarch.bench.report.ReportRun;
 import io.matriarch.bench.run.Machine;
@@ -57,6 +58,7 @@ import picocli.CommandLine.Spec;
             ElectionsCommand.class,
             JoinCommand.class,
             KillsCommand.class,
+            MinorityCommand.class,
             ReconnectCommand.class
         },
         description = "Benchmarks Matriarch and Apache ZooKeeper on this machine and compares the results.")

@@ -1,5 +1,6 @@
 package io.matriarch.bench.compare;
 
+import io.matriarch.bench.run.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

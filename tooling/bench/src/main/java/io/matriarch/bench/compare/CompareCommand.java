@@ -1,5 +1,6 @@
 package io.matriarch.bench.compare;
 
+import io.matriarch.bench.run.Build;
 import io.matriarch.bench.run.Machine;
 import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.run.Turn;

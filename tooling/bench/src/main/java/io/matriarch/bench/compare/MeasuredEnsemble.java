@@ -1,5 +1,6 @@
 package io.matriarch.bench.compare;
 
+import io.matriarch.bench.run.Build;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;

@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.bench.run.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,9 +40,9 @@ final class EmulatedHosts implements AutoCloseable {
         this.topology = topology;
         fsyncWrapper = fsyncMillis == 0
                 ? List.of()
-                : List.of(Programs.compile("fixed-fsync", directory).toString(), Long.toString(micros(fsyncMillis)));
+                : List.of(Programs.compileFixedFsync(directory).toString(), Long.toString(micros(fsyncMillis)));
         delayLine = Programs.start(
-                List.of(Programs.compile("delay-line", directory).toString(), Integer.toString(topology.servers())));
+                List.of(Programs.compile(EmulatedHosts.class, "delay-line", directory).toString(), Integer.toString(topology.servers())));
         responses = delayLine.inputReader(StandardCharsets.UTF_8);
         commands = delayLine.outputWriter(StandardCharsets.UTF_8);
         try {

@@ -1,5 +1,6 @@
 package io.matriarch.bench.wan;
 
+import io.matriarch.bench.run.Programs;
 import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
 import java.io.InterruptedIOException;

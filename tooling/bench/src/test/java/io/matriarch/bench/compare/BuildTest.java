@@ -3,6 +3,8 @@ package io.matriarch.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.bench.run.Build;
+import io.matriarch.bench.run.ExternalCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

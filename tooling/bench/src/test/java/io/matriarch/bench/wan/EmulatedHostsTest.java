@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.matriarch.bench.run.Programs;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.ReleaseTier;
 import java.io.IOException;

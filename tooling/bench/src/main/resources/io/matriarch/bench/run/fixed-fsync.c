@@ -1,11 +1,13 @@
 /*
  * fixed-fsync MICROS COMMAND...: execs the command, and replaces each of its fsync and fdatasync calls by a wait of this length.
+ * With @FILE in place of MICROS, the file holds a struct control, through which another process can change the length.
  *
  * The data is NOT made durable, so use this only for benchmarks. The calls are intercepted by seccomp (Linux 5.5 or later), which
  * needs no privilege and, unlike LD_PRELOAD, also applies to Go programs. Calls from different threads wait concurrently.
  */
 #define _GNU_SOURCE
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <poll.h>
@@ -17,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -24,6 +27,11 @@
 
 #define MAX_WAITING 256
 #define WAIT_KILLABLE_RECV (1UL << 5) /* missing from the headers before Linux 5.19 */
+
+struct control {
+    int64_t delay_micros;
+    int64_t total_micros; /* the sum of the waits that have started */
+};
 
 static void fail(const char *action) {
     fprintf(stderr, "fixed-fsync: cannot %s: %s\n", action, strerror(errno));
@@ -54,7 +62,15 @@ static int intercept(void) {
     return calls;
 }
 
-static void respond_forever(int calls, int64_t delay) {
+static struct control *map_control(const char *path) {
+    int file = open(path, O_RDWR | O_CLOEXEC);
+    if (file < 0) fail("open the control file");
+    struct control *control = mmap(NULL, sizeof *control, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    if (control == MAP_FAILED) fail("map the control file");
+    return control;
+}
+
+static void respond_forever(int calls, volatile struct control *control) {
     struct { uint64_t id; int64_t due; } waiting[MAX_WAITING];
     uint64_t first = 0, end = 0;
     /* A disk does not compete with the servers for a CPU. Without the privilege, the calibration shows the extra delay. */
@@ -71,8 +87,10 @@ static void respond_forever(int calls, int64_t delay) {
         struct pollfd input = {.fd = calls, .events = end - first < MAX_WAITING ? POLLIN : 0};
         struct seccomp_notif call = {0};
         if (ppoll(&input, 1, &timeout, NULL) > 0 && ioctl(calls, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
+            int64_t micros = control->delay_micros;
+            control->total_micros += micros;
             waiting[end % MAX_WAITING].id = call.id;
-            waiting[end++ % MAX_WAITING].due = now() + delay;
+            waiting[end++ % MAX_WAITING].due = now() + micros * 1000;
         }
     }
 }
@@ -80,13 +98,15 @@ static void respond_forever(int calls, int64_t delay) {
 int main(int count, char **arguments) {
     errno = EINVAL;
     if (count < 3) fail("read the arguments: expected MICROS COMMAND...");
+    struct control fixed = {atoll(arguments[1]), 0};
+    struct control *control = arguments[1][0] == '@' ? map_control(arguments[1] + 1) : &fixed;
     int calls = intercept();
     pid_t command = getpid(), responder = fork();
     if (responder < 0) fail("fork");
     if (responder == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (getppid() != command) return 0;
-        respond_forever(calls, atoll(arguments[1]) * 1000);
+        respond_forever(calls, control);
     }
     close(calls);
     execvp(arguments[2], arguments + 2);

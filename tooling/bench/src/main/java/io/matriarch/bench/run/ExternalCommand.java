@@ -1,4 +1,4 @@
-package io.matriarch.bench.compare;
+package io.matriarch.bench.run;
 
 import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.BufferedReader;
@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs git, a launcher or a diagnostic tool as a child process that ends with this JVM. */
-final class ExternalCommand implements AutoCloseable {
+public final class ExternalCommand implements AutoCloseable {
     private final String name;
     private final Process process;
     private final BufferedReader output;
 
-    ExternalCommand(String... command) throws IOException {
+    public ExternalCommand(String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // A class archive is valid for one JVM, so a build must use the JVM that the servers will use.
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -25,14 +25,14 @@ final class ExternalCommand implements AutoCloseable {
     }
 
     /** Runs a command, and returns its output if it succeeds. */
-    static String run(String... command) throws IOException, InterruptedException {
+    public static String run(String... command) throws IOException, InterruptedException {
         try (ExternalCommand running = new ExternalCommand(command)) {
             return running.finish(line -> {});
         }
     }
 
     /** Waits until the command prints this line. */
-    void awaitLine(String expected) throws IOException {
+    public void awaitLine(String expected) throws IOException {
         List<String> lines = new ArrayList<>();
         for (String line = output.readLine(); !expected.equals(line); line = output.readLine()) {
             if (line == null) {
@@ -43,7 +43,7 @@ final class ExternalCommand implements AutoCloseable {
     }
 
     /** Closes the command's input, reports each remaining line of output, and returns them all if the command succeeds. */
-    String finish(Consumer<String> progress) throws IOException, InterruptedException {
+    public String finish(Consumer<String> progress) throws IOException, InterruptedException {
         process.getOutputStream().close();
         List<String> lines = new ArrayList<>();
         for (String line = output.readLine(); line != null; line = output.readLine()) {

@@ -1,4 +1,4 @@
-package io.matriarch.bench.wan;
+package io.matriarch.bench.run;
 
 import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
@@ -10,14 +10,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compiles and runs the external programs that the emulation needs. */
-final class Programs {
+/** Compiles and runs the external programs that emulate a network or a disk. */
+public final class Programs {
     private Programs() {}
 
-    /** Compiles the C source with this name among the resources, and returns the executable. */
-    static Path compile(String name, Path directory) throws IOException {
+    /** Compiles the wrapper that replaces a command's fsync calls by waits. See the header of fixed-fsync.c. */
+    public static Path compileFixedFsync(Path directory) throws IOException {
+        return compile(Programs.class, "fixed-fsync", directory);
+    }
+
+    /** Compiles the C source with this name among the resources of the owner's package, and returns the executable. */
+    public static Path compile(Class<?> owner, String name, Path directory) throws IOException {
         Path program = directory.resolve(name).toAbsolutePath();
-        try (InputStream source = Programs.class.getResourceAsStream(name + ".c")) {
+        try (InputStream source = owner.getResourceAsStream(name + ".c")) {
             if (source == null) {
                 throw new IOException(name + ".c is missing from the class path: rebuild the bench module");
             }
@@ -28,14 +33,14 @@ final class Programs {
         return program;
     }
 
-    static List<String> concat(List<String> wrapper, List<String> command) {
+    public static List<String> concat(List<String> wrapper, List<String> command) {
         List<String> all = new ArrayList<>(wrapper);
         all.addAll(command);
         return all;
     }
 
     /** Starts a process that is killed when this JVM exits. Its standard error is merged into its output. */
-    static Process start(List<String> command) throws IOException {
+    public static Process start(List<String> command) throws IOException {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -43,12 +48,12 @@ final class Programs {
             return process;
         } catch (IOException e) {
             throw new IOException(
-                    "cannot run " + command.get(0) + "; --rtt requires Linux with cc, ip, unshare and nsenter", e);
+                    "cannot run " + command.get(0) + "; this benchmark requires Linux with cc, and --rtt also ip, unshare and nsenter", e);
         }
     }
 
     /** Runs a command with this input, and returns its output if it succeeds. */
-    static String run(List<String> command, String input) throws IOException {
+    public static String run(List<String> command, String input) throws IOException {
         Process process = start(command);
         try {
             try (OutputStream in = process.getOutputStream()) {
@@ -67,7 +72,7 @@ final class Programs {
         }
     }
 
-    static void stop(Process process) {
+    public static void stop(Process process) {
         process.destroyForcibly().onExit().join();
         ChildProcesses.ended(process);
     }

@@ -1,4 +1,4 @@
-package io.matriarch.bench.compare;
+package io.matriarch.bench.run;
 
 import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.IOException;
@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** A version of Matriarch to measure. Only its launcher is used, so its module layout does not matter. */
-record Build(String label, Path launcher) {
+public record Build(String label, Path launcher) {
     private static final Path LAUNCHER = Path.of("bin", "matriarch");
     private static final Path CACHE = Path.of("target", "bench-compare");
 
@@ -15,7 +15,7 @@ record Build(String label, Path launcher) {
      * Finds the checkout in a directory, or exports a commit to the cache. The repository's sources, index and refs are not changed.
      * @throws IllegalArgumentException if the name is neither
      */
-    static Build find(String name, Path repository) throws IOException, InterruptedException {
+    public static Build find(String name, Path repository) throws IOException, InterruptedException {
         Path launcher = Path.of(name).resolve(LAUNCHER);
         if (!name.isEmpty() && Files.isExecutable(launcher)) {
             return new Build(name, launcher.toAbsolutePath());
@@ -63,7 +63,7 @@ record Build(String label, Path launcher) {
     }
 
     /** Builds the jar and the class archive, unless they are up to date. */
-    void prepare(Consumer<String> progress) throws IOException, InterruptedException {
+    public void prepare(Consumer<String> progress) throws IOException, InterruptedException {
         try (ExternalCommand build = new ExternalCommand(launcher.toString(), "build")) {
             build.finish(line -> progress.accept(label + ": " + line));
         }
