@@ -147,7 +147,8 @@ class OperatorRequestTest extends TwoSessions {
 
         askToStepDown("/race", 0, OptionalLong.of(2));
 
-        await().until(() -> second.leadership().isPresent() || third.leadership().isPresent());
+        await().until(() ->
+                second.leadership().isPresent() || third.leadership().isPresent());
         assertThat(third.leadership()).isPresent();
     }
 
@@ -227,7 +228,8 @@ class OperatorRequestTest extends TwoSessions {
         finish.countDown();
         operator.create("/job", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         String paused = create("/job/" + JobControl.PAUSED);
-        Instant hour = Instant.ofEpochMilli(operator.exists(paused, false).getCtime()).truncatedTo(ChronoUnit.HOURS);
+        Instant hour =
+                Instant.ofEpochMilli(operator.exists(paused, false).getCtime()).truncatedTo(ChronoUnit.HOURS);
         now = hour.minus(Duration.ofMinutes(90));
         ScheduledJob job = hourly(one);
 

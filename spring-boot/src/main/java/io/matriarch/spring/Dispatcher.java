@@ -67,7 +67,8 @@ enum Dispatcher {
     private static boolean implementsFrameworkMethod(Class<?> type, Method method) {
         return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
                 .flatMap(implemented -> Arrays.stream(implemented.getMethods()))
-                .filter(declared -> FRAMEWORKS.stream().anyMatch(declared.getDeclaringClass().getName()::startsWith))
+                .filter(declared -> FRAMEWORKS.stream()
+                        .anyMatch(declared.getDeclaringClass().getName()::startsWith))
                 .anyMatch(declared -> method.equals(AopUtils.getMostSpecificMethod(declared, type)));
     }
 

@@ -238,12 +238,16 @@ abstract class ApplicationFixture {
         String request = new HandoverRequest(leadership.term(), OptionalLong.empty(), Duration.ZERO).name();
         closeLater(new ZooKeeper(ensemble.connectString(), 10_000, event -> {}))
                 .create(path + "/" + request, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        eventually(() -> assertThat(admitsNewWork(leader) && leadership.isCurrent()).isFalse());
+        eventually(() ->
+                assertThat(admitsNewWork(leader) && leadership.isCurrent()).isFalse());
         return leadership;
     }
 
     static boolean admitsNewWork(ConfigurableApplicationContext context) {
-        return context.getBean(Elections.class).find(Elections.DEFAULT).orElseThrow().admitsCalls();
+        return context.getBean(Elections.class)
+                .find(Elections.DEFAULT)
+                .orElseThrow()
+                .admitsCalls();
     }
 
     /** Waits until the election has that many candidates, and returns their names. */

@@ -44,7 +44,8 @@ abstract class BrokerFixture extends ApplicationFixture {
             if (order.equals("slow") && !CurrentLeadership.get().isCurrent()) {
                 throw new IllegalStateException("cut short");
             }
-            inThread(() -> guarded.run(() -> journal.add(instance + " " + order))).join(); // also during a drain
+            inThread(() -> guarded.run(() -> journal.add(instance + " " + order)))
+                    .join(); // also during a drain
         }
 
         private void blockOn(String expected, String order) {

@@ -86,7 +86,9 @@ class StepDownTest extends ApplicationFixture {
             })));
             journal.await("late");
         });
-        assertThat(guarded.leadership()).as("a call that overlaps only late calls").isEmpty();
+        assertThat(guarded.leadership())
+                .as("a call that overlaps only late calls")
+                .isEmpty();
         journal.release();
         awaitCandidates(path, 0);
     }
@@ -109,7 +111,8 @@ class StepDownTest extends ApplicationFixture {
 
     @Test
     void job_staysOutAfterAStepDown_althoughTheInstanceRecovers() throws Exception {
-        ConfigurableApplicationContext context = runLeader(application(Job.class).properties(BOTH));
+        ConfigurableApplicationContext context =
+                runLeader(application(Job.class).properties(BOTH));
         journal.release();
         journal.await("job");
         String election = path + "-jobs/job/instances";

@@ -98,7 +98,8 @@ class WebHandlerTest extends ApplicationFixture {
         ConfigurableApplicationContext context = run(application(Service.class, PlainHandler.class));
         dispatch((request, response) -> context.getBean(Service.class).handleMessage());
         assertThat(warnings()).singleElement().asString().contains("handleMessage");
-        assertThatThrownBy(() -> dispatch(context.getBean(HttpRequestHandler.class))).hasMessageContaining("503");
+        assertThatThrownBy(() -> dispatch(context.getBean(HttpRequestHandler.class)))
+                .hasMessageContaining("503");
     }
 
     private static void dispatch(HttpRequestHandler handler) throws Exception {
@@ -117,7 +118,9 @@ class WebHandlerTest extends ApplicationFixture {
     @Test
     void inheritedGenericInterface_makesAHandler_butNotOfAnOverload() throws Exception {
         Class<?> type = GenericListener.class;
-        assertThat(Dispatcher.isHandler(type, type.getMethod("onMessage", ConsumerRecord.class))).isTrue();
-        assertThat(Dispatcher.isHandler(type, type.getMethod("onMessage", String.class))).isFalse();
+        assertThat(Dispatcher.isHandler(type, type.getMethod("onMessage", ConsumerRecord.class)))
+                .isTrue();
+        assertThat(Dispatcher.isHandler(type, type.getMethod("onMessage", String.class)))
+                .isFalse();
     }
 }

@@ -44,7 +44,8 @@ final class StepDown {
                 leader.sequence(),
                 successor == null ? OptionalLong.empty() : OptionalLong.of(SequenceNumber.of(successor)),
                 rest);
-        RequestZnode request = new RequestZnode(session, before.job(), before.queue().path(), handover.name());
+        RequestZnode request =
+                new RequestZnode(session, before.job(), before.queue().path(), handover.name());
         return request.submit(leader, stage -> follow(request, stage, successor));
     }
 

@@ -240,7 +240,8 @@ class LeaderControlTest {
         bare("instances/_c_a-1@a-candidate-");
         bare("instances/_c_b-2@b-candidate-");
         client.setACL(path, Ids.READ_ACL_UNSAFE, -1);
-        LeaderControl ofElection = new LeaderControl(client, path + "/instances", 1, control(1).progress());
+        LeaderControl ofElection =
+                new LeaderControl(client, path + "/instances", 1, control(1).progress());
         assertThatThrownBy(() -> ofElection.stepDown(null, REST, null))
                 .isInstanceOf(KeeperException.NoAuthException.class);
         assertThatThrownBy(() -> control(1).stepDown(null, REST, null))

@@ -88,7 +88,9 @@ final class MemoryChecks {
                 Sizes::requiredMemory,
                 Status.PASSED,
                 "writes that grow the tree fail with BadArguments, and locks have only a small reserve"
-                        + (config.isStandalone() ? "" : "; if the leader and a quorum have more heap, this server is left out instead"));
+                        + (config.isStandalone()
+                                ? ""
+                                : "; if the leader and a quorum have more heap, this server is left out instead"));
     }
 
     LimitResult listingSize() {

@@ -54,7 +54,9 @@ class FullTreeTest {
                         .contains("heap");
                 assertThat(FourLetterWord.send(network, address, "mntr"))
                         .contains("matriarch_tree_heap_limit_bytes\t100000", "matriarch_tree_full_rejections\t1")
-                        .contains("tree_full_matriarch_overload_events\t1", "client_evicted_matriarch_overload_events\t0");
+                        .contains(
+                                "tree_full_matriarch_overload_events\t1",
+                                "client_evicted_matriarch_overload_events\t0");
                 assertThat(status(ensemble)).contains("Overload on", "/more");
                 assertThat(overview(network, address).toString())
                         .contains("tree_full")
@@ -62,7 +64,9 @@ class FullTreeTest {
 
                 client.delete("/large", -1);
                 create(client, "/more", 20_000);
-                assertThat(new EnsembleDiscovery(network, Map.of(address, 1L)).report().servers())
+                assertThat(new EnsembleDiscovery(network, Map.of(address, 1L))
+                                .report()
+                                .servers())
                         .filteredOn(server -> server.address().equals(address))
                         .singleElement()
                         .satisfies(server -> assertThat(server.warnings()).noneMatch(text -> text.contains("heap")));

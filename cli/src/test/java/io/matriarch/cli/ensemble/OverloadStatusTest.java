@@ -59,13 +59,16 @@ class OverloadStatusTest {
         log.add(Overload.TREE_FULL, 1, 0, effect -> {}, () -> "/secret");
         log.add(Overload.LEARNER_DROPPED, 2, 0, effect -> {}, () -> "server 2");
 
-        assertThat(OverloadCount.of(log, 0).stream().map(count -> count.redacted().line()))
+        assertThat(OverloadCount.of(log, 0).stream()
+                        .map(count -> count.redacted().line()))
                 .containsExactlyInAnyOrder("", "server 2");
     }
 
     private EnsembleReport report(long wallMillis) {
         return ensemble(
-                following(1, ZXID), following(2, ZXID), overloaded(leading(3, ZXID), OverloadCount.of(log, wallMillis)));
+                following(1, ZXID),
+                following(2, ZXID),
+                overloaded(leading(3, ZXID), OverloadCount.of(log, wallMillis)));
     }
 
     private String text(long wallMillis) {

@@ -33,7 +33,7 @@ public final class HeapLedger {
     private final LongSupplier treeBytes;
     private final Reservation watches;
     private final Reservation connections;
-private final OverloadLog overload = new OverloadLog();
+    private final OverloadLog overload = new OverloadLog();
     private HeapLayout layout = HeapLayout.STANDARD;
     private @Nullable Supplier<DataTree> tree;
     private long correctionBytes;

@@ -14,9 +14,7 @@ public final class MemoryLimits {
     public static final int WARNING_PERCENT = 80;
     private static final int RECOVERY_PERCENT = 75;
 
-
     private static final long MIN_RESERVE_BYTES = 512 << 10;
-
 
     private final MemoryBudget budget;
     private final HeapLedger ledger;
@@ -66,7 +64,6 @@ public final class MemoryLimits {
         return ledger.overload();
     }
 
-
     /** Applies the limit of a follower that the quorum needs, if it is below this server's. */
     public void applyQuorum(ServerId follower, long limitBytes) {
         memberLimitBytes = limitBytes;
@@ -95,10 +92,10 @@ public final class MemoryLimits {
     }
 
     private String nearLimit(long treeBytes) {
-        return usage(treeBytes) + ". At the limit, the leader rejects writes that grow the tree. If a quorum has more room, it continues"
- + " without the smaller server instead. " + remedy();
+        return usage(treeBytes)
+                + ". At the limit, the leader rejects writes that grow the tree. If a quorum has more room, it continues"
+                + " without the smaller server instead. " + remedy();
     }
-
 
     /** Describes a tree that has reached the limit, and the way out. */
     public String describeFull(long treeBytes) {
@@ -107,8 +104,9 @@ public final class MemoryLimits {
 
     /** Describes a learner that stays out because the tree has outgrown its heap. */
     public static String describeTooSmall(String server, long treeBytes, long limitBytes) {
-        return "Not synchronizing " + server + ": the tree uses about " + Sizes.memory(treeBytes) + " of heap, and its limit is "
-                + Sizes.memory(limitBytes) + ". It joins when the tree fits. Delete znodes, or raise -Xmx on " + server + ".";
+        return "Not synchronizing " + server + ": the tree uses about " + Sizes.memory(treeBytes)
+                + " of heap, and its limit is " + Sizes.memory(limitBytes)
+                + ". It joins when the tree fits. Delete znodes, or raise -Xmx on " + server + ".";
     }
 
     private String usage(long treeBytes) {

@@ -47,7 +47,8 @@ public final class OverloadLog {
         }
         if (entry.logged.size() < SUBJECTS_PER_INTERVAL && entry.logged.add(subject)) {
             entry.lastLine = text.get();
-            out.trace(new TraceEvent.Warning(topicOf(cause), entry.lastLine + " (" + entry.count + " since the start)"));
+            out.trace(
+                    new TraceEvent.Warning(topicOf(cause), entry.lastLine + " (" + entry.count + " since the start)"));
         }
     }
 

@@ -15,7 +15,6 @@ public final class ReplicationMemory {
     /** The limit of the storage backlog with any heap, and of the log tail if the heap size is unknown. */
     public static final long MAX_BACKLOG_BYTES = 64L << 20;
 
-
     private final MemoryLimits limits;
     private long fixedBytes;
     private long largestEntryBytes;
@@ -60,7 +59,6 @@ public final class ReplicationMemory {
     public long storageLimitBytes() {
         return Math.min(MAX_BACKLOG_BYTES, tailLimitBytes());
     }
-
 
     /**
      * Whether a server must take no transactions until its own {@code snapshot} has advanced. The target grows with the progress, so that

@@ -1,6 +1,5 @@
 package io.matriarch.core.peer;
 
-import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.election.Election;
@@ -10,6 +9,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.Oracle;

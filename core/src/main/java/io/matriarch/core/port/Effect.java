@@ -198,7 +198,6 @@ public sealed interface Effect {
         }
     }
 
-
     /** Adds a client to the host's session record. Emitted only if writer reports are enabled. */
     record RecordWriter(SessionWriter writer) implements Effect {
         @Override
@@ -419,8 +418,7 @@ public sealed interface Effect {
 
         void on(ResumeReads effect);
 
-void on(AdmitRequest effect);
-
+        void on(AdmitRequest effect);
 
         void on(Audit effect);
 

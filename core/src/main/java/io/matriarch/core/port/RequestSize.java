@@ -1,9 +1,10 @@
 package io.matriarch.core.port;
 
-import io.matriarch.wire.client.OpCode;
 import io.matriarch.core.tree.HeapEstimate;
-import io.matriarch.wire.Bytes;
 import io.matriarch.wire.BigEndian;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.OpCode;
+
 /** The header of a request, from which its heap use is estimated before the rest is read. */
 public record RequestSize(int frameBytes, int opcode) {
     /** The xid and the opcode. */
@@ -14,7 +15,9 @@ public record RequestSize(int frameBytes, int opcode) {
 
     /** Reads the header from the {@code start} of a frame. A handshake has a part of a zxid there, which can only raise the estimate. */
     public static RequestSize of(int frameBytes, Bytes start) {
-        return new RequestSize(frameBytes, frameBytes < HEADER_BYTES ? 0 : BigEndian.getInt(start.array(), start.offset() + Integer.BYTES));
+        return new RequestSize(
+                frameBytes,
+                frameBytes < HEADER_BYTES ? 0 : BigEndian.getInt(start.array(), start.offset() + Integer.BYTES));
     }
 
     /** The use of the frame and the objects around it. */

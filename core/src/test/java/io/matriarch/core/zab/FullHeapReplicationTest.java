@@ -141,7 +141,8 @@ class FullHeapReplicationTest {
         }
 
         assertThat(two.got()).doesNotContain("CLOSED");
-        assertThat(leader.peer().inspection().memory().overload().count(Overload.LEARNER_BEHIND)).isZero();
+        assertThat(leader.peer().inspection().memory().overload().count(Overload.LEARNER_BEHIND))
+                .isZero();
     }
 
     private static final class OneZnode implements StoredZnodes {

@@ -36,12 +36,17 @@ class LogDiffClausesTest {
     private static final int ENTRIES = WINDOW.windowEntries() + TRIMMED;
 
     private final PeerFixture leader = new PeerFixture(
-                    3, 3, new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 2), List.of(large(3)), entries(1, 4, ENTRIES))))
+                    3,
+                    3,
+                    new MemoryDisk()
+                            .epochs(1, 1)
+                            .log(both(entries(1, 1, 2), List.of(large(3)), entries(1, 4, ENTRIES))))
             .with(WINDOW);
 
     /** An entry that fills the send window. */
     private static LogEntry large(int counter) {
-        return entry(0, 0, z(1, counter), OpCode.SET_DATA, new SetDataTxn(path(z(1, 1)), Bytes.wrap(new byte[600_000]), 1));
+        return entry(
+                0, 0, z(1, counter), OpCode.SET_DATA, new SetDataTxn(path(z(1, 1)), Bytes.wrap(new byte[600_000]), 1));
     }
 
     private ScriptedLearner behind(long sid, Zxid p) {
@@ -90,7 +95,9 @@ class LogDiffClausesTest {
     @ParameterizedTest
     @CsvSource({"true, CLOSED, 'SNAP (2,0)'", "false, 'NEWLEADER (2,0)', 'DIFF (1,12)'"})
     void onlyALearnerThatBuffersTheDiffIsLimitedByItsHeap(boolean buffersAll, String end, String nextPlan) {
-        MemoryDisk disk = new MemoryDisk().epochs(1, 1).log(both(entries(1, 1, 3), List.of(large(4), large(5)), entries(1, 6, ENTRIES)));
+        MemoryDisk disk = new MemoryDisk()
+                .epochs(1, 1)
+                .log(both(entries(1, 1, 3), List.of(large(4), large(5)), entries(1, 6, ENTRIES)));
         PeerFixture small = new PeerFixture(3, 3, disk).with(WINDOW).with(new MemoryBudget(1L << 30, 1_000_000));
         small.leadsWith(2);
         ScriptedLearner one = buffersAll ? small.learner(1) : small.learner(1).ofOursThatSlowsDown();

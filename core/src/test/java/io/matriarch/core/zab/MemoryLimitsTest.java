@@ -45,7 +45,8 @@ class MemoryLimitsTest {
     private static final int CAPABLE = ScriptedLearner.OURS | Capabilities.LIMITS_TREE;
 
     private final PeerFixture leader = new PeerFixture(3, 3).with(BUDGET);
-    private final ScriptedLearner follower = leader.elected().learner(2).ofOursThatLimitsTree().synchronizes(0, 0, Zxid.ZERO);
+    private final ScriptedLearner follower =
+            leader.elected().learner(2).ofOursThatLimitsTree().synchronizes(0, 0, Zxid.ZERO);
     private int cxid;
 
     MemoryLimitsTest() {

@@ -97,7 +97,9 @@ class ReconfigClausesTest {
             followers.forEach(follower -> follower.ack(leader.status().lastLogged()));
             leader.step(new Event.LinkWritable(slow.link())).afterMillis(PeerFixture.TICK / 5);
         }
-        assertThat(slow.ackNewLeader().readsAll().got()).containsSubsequence(first, second).doesNotContain("CLOSED");
+        assertThat(slow.ackNewLeader().readsAll().got())
+                .containsSubsequence(first, second)
+                .doesNotContain("CLOSED");
     }
 
     // --- the first configuration -------------------------------------------------------------------------------------

@@ -1,10 +1,10 @@
 package io.matriarch.server.client;
 
-import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
@@ -148,7 +148,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                     || (reply.err() != ErrorCode.OK && reply.body() instanceof Response.SaslToken)) {
                 port.metrics().security.authenticationFailed();
             }
-            answered(scratch, reply.err() != ErrorCode.OK );
+            answered(scratch, reply.err() != ErrorCode.OK);
         }
         // The writer must not retain shared buffers.
         scratch.reset();
@@ -178,7 +178,6 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             reader.admitted();
         }
     }
-
 
     /** Stops reading from the socket. Frames that were already received may still be delivered. */
     public void pause() {
@@ -222,7 +221,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    private void answered(JuteWriter answer, boolean isError ) {
+    private void answered(JuteWriter answer, boolean isError) {
         times().answered(port.events().steppedNanos(), isError, answer.totalLength());
         unanswered--;
         closeIfDone();
@@ -250,8 +249,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         // memory.
         outbox.trim();
         if (reader != null && reader.isIdle()) {
-reader = null;
-}
+            reader = null;
+        }
         if (times != null && times.isIdle()) {
             times = null;
         }
@@ -277,7 +276,9 @@ reader = null;
 
     /** Closes the connection to free its memory. */
     void evict(String reason) {
-        port.report(Overload.CLIENT_EVICTED, sessionId,
+        port.report(
+                Overload.CLIENT_EVICTED,
+                sessionId,
                 "Closing a connection from " + ip + " (" + describe() + "): " + reason + ".");
         closeForLimit(reason);
     }
@@ -337,8 +338,7 @@ reader = null;
     public void take(ByteBuffer bytes) {
         if (phase != Phase.CLOSING) {
             port.metrics().receivedBytes.add(bytes.remaining());
-            reader =
-                    reader == null ? new RequestReader(new Input(), port.readAhead()) : reader;
+            reader = reader == null ? new RequestReader(new Input(), port.readAhead()) : reader;
             reader.take(bytes);
         }
     }
@@ -396,14 +396,6 @@ reader = null;
             adjustReading();
             closeIfDone();
         }
-
-
-
-
-
-
-
-
     }
 
     private void decodeFirst(int first, Bytes received) {

@@ -1,9 +1,9 @@
 package io.matriarch.server.client;
 
-import io.matriarch.core.database.Overload;
-import io.matriarch.core.port.Effect;
 import io.matriarch.core.database.HeapLedger;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
@@ -303,7 +303,10 @@ public final class ClientPort {
 
     private void reportNoMemory(ClientLink link) {
         metrics.refusals.increment();
-        report(Overload.CONNECTIONS_FULL, link.ip.hashCode(), "refused a connection from " + link.ip + ": " + connections.memoryRefusal());
+        report(
+                Overload.CONNECTIONS_FULL,
+                link.ip.hashCode(),
+                "refused a connection from " + link.ip + ": " + connections.memoryRefusal());
     }
 
     private void reportRefusal(ClientLink link, String reason) {
@@ -339,7 +342,7 @@ public final class ClientPort {
     /** Closes connections that have stopped reading or have sent no handshake in time. */
     void closeStalled(long nowNanos) {
         connections.copy().forEach(link -> link.closeIfStalled(nowNanos));
-closingOutput.enforce(nowNanos);
+        closingOutput.enforce(nowNanos);
     }
 
     private HeapLedger ledger() {
@@ -350,9 +353,6 @@ closingOutput.enforce(nowNanos);
         }
         return ledger;
     }
-
-
-
 
     ClosingOutput closingOutput() {
         return closingOutput;
@@ -427,7 +427,13 @@ closingOutput.enforce(nowNanos);
 
     /** Counts and logs an overload that concerns the session or the address {@code subject}. */
     void report(Overload cause, long subject, String text) {
-        ledger().overload().add(cause, subject, System.currentTimeMillis(), trace -> events.trace(((Effect.Trace) trace).event()), () -> text);
+        ledger().overload()
+                .add(
+                        cause,
+                        subject,
+                        System.currentTimeMillis(),
+                        trace -> events.trace(((Effect.Trace) trace).event()),
+                        () -> text);
     }
 
     void warn(ClientWarnings.Kind kind, String text) {

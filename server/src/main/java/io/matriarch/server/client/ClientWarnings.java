@@ -23,9 +23,9 @@ final class ClientWarnings {
         REFUSED,
         TOO_LARGE,
         NOT_AUTHENTICATED
-}
+    }
 
-    private record Pause(long untilNanos,   int leftOut) {}
+    private record Pause(long untilNanos, int leftOut) {}
 
     ClientWarnings(EventQueue events) {
         this.events = events;
@@ -36,9 +36,9 @@ final class ClientWarnings {
         Pause pause = pauses.get(kind);
         if (pause != null && now - pause.untilNanos < 0) {
             pauses.put(kind, new Pause(pause.untilNanos, pause.leftOut + 1));
-return;
-}
-pauses.put(kind, new Pause(now + PAUSE_NANOS, 0));
+            return;
+        }
+        pauses.put(kind, new Pause(now + PAUSE_NANOS, 0));
         String more =
                 pause == null || pause.leftOut == 0 ? "" : " (" + pause.leftOut + " similar warnings were suppressed)";
         events.trace(new TraceEvent.Warning(TraceEvent.Topic.SESSION, text + more));

@@ -84,7 +84,6 @@ final class ClosingOutput {
         ledger.get().setHostOutputBytes(usedBytes);
     }
 
-
     /** Closes the connections with the most unread bytes until the rest are within the limits. */
     void enforce(long nowNanos) {
         HeapLedger heap = ledger.get();

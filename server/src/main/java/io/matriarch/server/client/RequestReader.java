@@ -1,19 +1,19 @@
 package io.matriarch.server.client;
 
 import io.matriarch.core.port.RequestSize;
-import java.util.function.LongSupplier;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the input of one connection into frames, as the core admits them. A frame that arrives in parts is read directly into
  * an array of its final size. Core thread only.
  */
-final class RequestReader   {
+final class RequestReader {
 
     private static final int SPARE_BYTES = 128;
 
@@ -41,7 +41,6 @@ final class RequestReader   {
         /** Whether a valid frame starts at {@code input}, which has at least four bytes. The connection handles any other input. */
         boolean startsFrame(ReceiveBuffer input);
 
-
         /** Returns whether a complete request may be delivered without asking the core. */
         boolean takeCredit(RequestSize size);
 
@@ -52,14 +51,6 @@ final class RequestReader   {
 
         /** The reader may have started or stopped waiting for memory. */
         void waitingChanged();
-
-
-
-
-
-
-
-
     }
 
     /** The bytes that all connections together have read beyond their admitted requests. */
@@ -189,8 +180,8 @@ final class RequestReader   {
         readAhead.compact(Math.max(SPARE_BYTES, readAhead.length()));
         count(readAhead.length() == 0 ? 0 : readAhead.capacity());
         if (current != null && frame != null) {
-connection.arriving(current, filledBytes);
-}
+            connection.arriving(current, filledBytes);
+        }
         connection.waitingChanged();
     }
 
@@ -209,16 +200,9 @@ connection.arriving(current, filledBytes);
         return isWaiting;
     }
 
-
-
-
-
-
-
-
     /** Whether this object holds nothing, and can be discarded. */
     boolean isIdle() {
-        return current == null && readAhead.length() == 0  ;
+        return current == null && readAhead.length() == 0;
     }
 
     /** Frees everything. */

@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
  */
 final class PeerBacklogs {
 
-
     /** Encoded output is outside the heap, and every healthy connection has some. It may be this many times the limit. */
     private static final int DIRECT_FACTOR = 2;
 
@@ -30,9 +29,6 @@ final class PeerBacklogs {
     void remove(QuorumLink link) {
         links.remove(link);
     }
-
-
-
 
     /** Closes the slowest connections until the rest are within the budget. */
     void enforce() {

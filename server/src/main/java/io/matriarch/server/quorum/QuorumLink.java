@@ -1,6 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -18,6 +17,7 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.SnapshotDecoder;
+import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
@@ -97,8 +97,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     public void send(QuorumPacket packet, JuteWriter scratch) {
         traffic.sent(packet);
         scratch.resetToShare();
-packet.encode(scratch);
-submit(scratch);
+        packet.encode(scratch);
+        submit(scratch);
     }
 
     /** Sends a snapshot piece immediately, and reports LinkWritable when the socket has accepted it. */
@@ -192,7 +192,6 @@ submit(scratch);
     long receivedBytes() {
         return received.length();
     }
-
 
     /** All memory that this connection keeps in use. */
     long heldBytes() {

@@ -171,10 +171,8 @@ class ClientPortTest {
             caller.out.flush();
 
             LinkId link = events.next(Event.ClientLinkUp.class).link();
-            assertThat(nextFrame())
-                    .isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {7, 8, 9})));
-            assertThat(nextFrame())
-                    .isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {5})));
+            assertThat(nextFrame()).isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {7, 8, 9})));
+            assertThat(nextFrame()).isEqualTo(new Event.ClientFrame(link, Bytes.wrap(new byte[] {5})));
             onLoop(link, client -> {
                 client.send(new Reply(1, 1, 0, null), new JuteWriter());
                 client.send(new Reply(2, 1, 0, null), new JuteWriter());
@@ -191,7 +189,9 @@ class ClientPortTest {
             events.next(Event.ClientLinkUp.class);
             onLoop(events.next(Event.RequestArriving.class).link(), ClientLink::admit);
             caller.out.write(new byte[ServerConfig.DEFAULT_JUTE_MAX_BUFFER - RequestSize.HEADER_BYTES]);
-            assertThat(events.nextSkipping(Event.RequestArriving.class, Event.ClientFrame.class).frame().length())
+            assertThat(events.nextSkipping(Event.RequestArriving.class, Event.ClientFrame.class)
+                            .frame()
+                            .length())
                     .isEqualTo(ServerConfig.DEFAULT_JUTE_MAX_BUFFER);
 
             caller.out.writeInt(ServerConfig.DEFAULT_JUTE_MAX_BUFFER + 1);
@@ -435,7 +435,8 @@ class ClientPortTest {
                 Caller other = new Caller(port)) {
             stalled.out.write(ByteBuffer.allocate(100).putInt(1_000_000).array());
             events.next(Event.ClientLinkUp.class);
-            assertThat(events.next(Event.RequestArriving.class).size().frameBytes()).isEqualTo(1_000_000);
+            assertThat(events.next(Event.RequestArriving.class).size().frameBytes())
+                    .isEqualTo(1_000_000);
             other.out.writeInt(10_000);
             other.out.write(new byte[10_000]);
             events.next(Event.ClientLinkUp.class);

@@ -54,7 +54,9 @@ class RequestReaderTest {
 
         @Override
         public void arriving(RequestSize size, int receivedBytes) {
-            assertThat(isAdmitted).as("only an admitted request is announced again").isEqualTo(isAnnounced);
+            assertThat(isAdmitted)
+                    .as("only an admitted request is announced again")
+                    .isEqualTo(isAnnounced);
             assertThat(receivedBytes).isBetween(reportedBytes, size.frameBytes());
             assertThat(size.opcode()).isEqualTo(size.frameBytes() < RequestSize.HEADER_BYTES ? 0 : OpCode.MULTI);
             isAnnounced = true;
@@ -84,7 +86,9 @@ class RequestReaderTest {
     }
 
     private static ByteBuffer stream(List<Bytes> frames) {
-        ByteBuffer stream = ByteBuffer.allocate(frames.stream().mapToInt(frame -> Integer.BYTES + frame.length()).sum());
+        ByteBuffer stream = ByteBuffer.allocate(frames.stream()
+                .mapToInt(frame -> Integer.BYTES + frame.length())
+                .sum());
         frames.forEach(frame -> stream.putInt(frame.length()).put(frame.toByteArray()));
         return stream.flip();
     }
@@ -94,7 +98,9 @@ class RequestReaderTest {
     @CsvSource({"1, false", "2, false", "3, false", "4, true", "5, true", "6, true"})
     void framesArriveIntactAndInOrder_howeverTheyAreSplitAndAdmitted(int seed, boolean isEncrypted) {
         Random random = new Random(seed);
-        List<Bytes> frames = Stream.generate(() -> frame(random.nextInt(1 << random.nextInt(18)))).limit(200).toList();
+        List<Bytes> frames = Stream.generate(() -> frame(random.nextInt(1 << random.nextInt(18))))
+                .limit(200)
+                .toList();
         ByteBuffer socket = stream(frames);
         Client client = new Client();
         while (socket.hasRemaining() || client.reader.isWaiting()) {

@@ -59,7 +59,8 @@ final class JobHistory {
      * @param isNew nothing was stored
      * @param isCleared the runs were deleted after {@code since}
      */
-    record Origin(Instant since, @Nullable JobPosition position, SkippedRanges skipped, boolean isNew, boolean isCleared) {}
+    record Origin(
+            Instant since, @Nullable JobPosition position, SkippedRanges skipped, boolean isNew, boolean isCleared) {}
 
     JobHistory(Session session, String path) {
         this.session = session;
@@ -89,7 +90,8 @@ final class JobHistory {
         } catch (DateTimeParseException e) {
             // Needed only until the first run.
         }
-        return new Origin(first, position, SkippedRanges.parse(next), areRunsNew && isSinceNew && position == null, isCleared);
+        return new Origin(
+                first, position, SkippedRanges.parse(next), areRunsNew && isSinceNew && position == null, isCleared);
     }
 
     /** Makes times before {@code now} count as done while no run is recorded. */
@@ -144,7 +146,8 @@ final class JobHistory {
                 ? Op.create(runsPath, bytes(text), session.acl(), CreateMode.PERSISTENT)
                 : Op.setData(runsPath, bytes(text), before.version);
 
-        BlockingRequests.Outcome outcome = commit(leadership.guard(), setRuns, bytes(position.text() + skipped.textAfter(position)));
+        BlockingRequests.Outcome outcome =
+                commit(leadership.guard(), setRuns, bytes(position.text() + skipped.textAfter(position)));
         boolean isWritten = outcome.isOk(Code.NONODE, Code.BADVERSION, Code.NODEEXISTS)
                 || (outcome.wasRetried()
                         && outcome.code() != Code.NONODE

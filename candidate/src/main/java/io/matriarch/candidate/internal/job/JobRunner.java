@@ -195,9 +195,8 @@ final class JobRunner implements CandidacyBuilder.Task {
                         return;
                     }
                 } else {
-                    Instant due = isPaused
-                            ? planner.at(now).next()
-                            : planner.next(runs, position, failover, idleSince, now);
+                    Instant due =
+                            isPaused ? planner.at(now).next() : planner.next(runs, position, failover, idleSince, now);
                     boolean isManual = due.isAfter(now) && controls.contains(JobControl.RUN_NOW);
                     // A run settles all earlier times, so it must precede a backlog that waits for the resume.
                     Instant manual = JobPlanner.manualTime(position, isPaused && isBehind ? position.from() : now);

@@ -106,7 +106,7 @@ public final class ClientConnection {
     ConnectResponse establish(Now now) {
         phase = Phase.ESTABLISHED;
         timers.heard(now);
-timers.startWaiting(now);
+        timers.startWaiting(now);
         return new ConnectResponse(
                 timeoutMillis, sessionId, SessionPassword.of(sessionId), hasReadOnlyField, isReadOnly);
     }
@@ -184,7 +184,8 @@ timers.startWaiting(now);
 
     /** Whether the connection waits only for other clients, so that its pings are answered out of order. */
     public boolean isHeldBack() {
-        return (requests.isWaitingForTurn() || output.isWaitingForOthers()) && !output.unread().isAwaited();
+        return (requests.isWaitingForTurn() || output.isWaitingForOthers())
+                && !output.unread().isAwaited();
     }
 
     /** Whether the current or last request is a setWatches. */

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the client connections of one server by id and by session, and closes them. */
 public final class ClientConnections {
 
-
     private final WatchTable watches;
     private final OrphanedWrites orphans;
     private final RequestAdmission admission;
@@ -31,14 +30,18 @@ public final class ClientConnections {
     private final LongTable<ClientConnection> links = new LongTable<>();
     private final LongTable<ClientConnection> bySession = new LongTable<>();
 
-
     private final WatchClaims claims = new WatchClaims();
 
     private List<Id> lastIdentities = List.of();
     private long identityBytes;
 
     public ClientConnections(
-            WatchTable watches, OrphanedWrites orphans, RequestAdmission admission, SendWindow window, OverloadLog overload, EffectSink out) {
+            WatchTable watches,
+            OrphanedWrites orphans,
+            RequestAdmission admission,
+            SendWindow window,
+            OverloadLog overload,
+            EffectSink out) {
         this.watches = watches;
         this.orphans = orphans;
         this.admission = admission;
@@ -83,12 +86,11 @@ public final class ClientConnections {
         bySession.putLong(link.sessionId(), link);
     }
 
-
     public RequestAdmission admission() {
-return admission;
-}
+        return admission;
+    }
 
-public RefusalLog refusals() {
+    public RefusalLog refusals() {
         return refusals;
     }
 
@@ -167,7 +169,7 @@ public RefusalLog refusals() {
             orphans.keep(link);
         }
         admission.closed(link);
-link.close();
+        link.close();
         window.drop(link.output());
     }
 }

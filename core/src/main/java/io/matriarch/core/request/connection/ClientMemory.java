@@ -1,6 +1,5 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.Reservation;
 import io.matriarch.core.port.Event;
@@ -8,6 +7,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.request.connection.RefusalLog.Cause;
+import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.request.flow.OutputMemory;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.flow.UnreadOutput;
@@ -42,7 +42,7 @@ public final class ClientMemory {
     private final SendWindow window;
     private final OutputMemory output;
     private final Evictions evictions;
-private final RequestAdmission admission;
+    private final RequestAdmission admission;
     private long nextScanNanos = Long.MAX_VALUE;
 
     private record Holder(ClientConnection link, long bytes) {}
@@ -59,7 +59,7 @@ private final RequestAdmission admission;
         this.window = window;
         this.output = window.memory();
         this.evictions = evictions;
-this.admission = connections.admission();
+        this.admission = connections.admission();
         window.setOverflowListener(this::limitOutput);
     }
 
@@ -71,7 +71,7 @@ this.admission = connections.admission();
         }
         evictions.complete(now);
         limitWatches(now);
-admission.admitQueued(now);
+        admission.admitQueued(now);
         database.memory().ledger().setOpenOutputBytes(output.usedBytes());
         if (nextScanNanos == Long.MAX_VALUE
                 && (window.isScarce() || !window.waiting().isEmpty() || admission.needsScans())) {
@@ -99,11 +99,11 @@ admission.admitQueued(now);
         }
         admission.scan(now, SCAN_MILLIS / 2);
         ClientConnection slow = admission.reclaim(now, connections.all());
-while (slow != null) {
-evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
-evictions.complete(now);
-slow = admission.reclaim(now, connections.all());
-admission.admitNewest(now);
+        while (slow != null) {
+            evictions.begin(slow, Cause.SLOW_CLIENT, admission.describe(slow));
+            evictions.complete(now);
+            slow = admission.reclaim(now, connections.all());
+            admission.admitNewest(now);
         }
     }
 
@@ -127,7 +127,8 @@ admission.admitNewest(now);
 
     /** Closes slow readers if that lets an overdue response be built. Returns whether any was closed. */
     public boolean makeRoom(Now now) {
-        ConnectionOutput waiter = window.waiting().peek(next -> !obstaclesOf(now, next).isEmpty());
+        ConnectionOutput waiter =
+                window.waiting().peek(next -> !obstaclesOf(now, next).isEmpty());
         if (waiter == null) {
             return false;
         }
@@ -147,7 +148,8 @@ admission.admitNewest(now);
         if (!waiter.isOverdue(now) || missingBytes <= 0) {
             return List.of();
         }
-        List<Holder> holders = holders(link -> mustYield(now, link, wantedBytes) ? link.output().responseBytes() : 0);
+        List<Holder> holders = holders(
+                link -> mustYield(now, link, wantedBytes) ? link.output().responseBytes() : 0);
         holders.sort(Comparator.comparingLong(each -> -each.bytes));
         return holders.stream().mapToLong(Holder::bytes).sum() < missingBytes ? List.of() : holders;
     }
@@ -172,9 +174,10 @@ admission.admitNewest(now);
     /** Clients on a slow network wait for each other, because closing one would only make it read the same response again. */
     private static boolean mustYield(Now now, ClientConnection link, long wantedBytes) {
         UnreadOutput unread = link.output().unread();
-        return unread.isSlowReader() && (unread.isStalled(now)
-                || unread.awaitedMillis(now) > link.timeoutMillis() * 2L / 3
-                || link.output().responseBytes() >= SMALLER_FACTOR * wantedBytes);
+        return unread.isSlowReader()
+                && (unread.isStalled(now)
+                        || unread.awaitedMillis(now) > link.timeoutMillis() * 2L / 3
+                        || link.output().responseBytes() >= SMALLER_FACTOR * wantedBytes);
     }
 
     private List<Holder> holders(ToLongFunction<ClientConnection> bytesOf) {

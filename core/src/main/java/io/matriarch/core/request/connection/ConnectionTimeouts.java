@@ -1,11 +1,11 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.wire.text.Sizes;
-import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.Overload;
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.ClientServiceConfig;
+import io.matriarch.wire.text.Sizes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionTimeouts {
     private static final int SCANS_PER_TICK = 4;
-private static final int LOGGED_WAIT_MILLIS = 1000;
+    private static final int LOGGED_WAIT_MILLIS = 1000;
 
     private final ClientServiceConfig config;
     private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
-private final OverloadLog overload;
-private final EffectSink out;
+    private final OverloadLog overload;
+    private final EffectSink out;
     private long nextScanNanos;
 
     /** The times from which the timeouts of one connection run. */
@@ -31,7 +31,7 @@ private final EffectSink out;
         private final long upNanos;
         private long lastHeardNanos;
         private long heldSinceNanos;
-private long waitingSinceNanos;
+        private long waitingSinceNanos;
 
         Timers(Now now) {
             this.upNanos = now.nanos();
@@ -53,21 +53,24 @@ private long waitingSinceNanos;
             waitingSinceNanos = now.nanos();
         }
 
-
-
         long lastHeardNanos() {
             return lastHeardNanos;
         }
     }
 
     public ConnectionTimeouts(
-            ClientServiceConfig config, ServingState serving, ClientConnections connections, ClientSessions sessions, OverloadLog overload, EffectSink out) {
+            ClientServiceConfig config,
+            ServingState serving,
+            ClientConnections connections,
+            ClientSessions sessions,
+            OverloadLog overload,
+            EffectSink out) {
         this.config = config;
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
-this.overload = overload;
-this.out = out;
+        this.overload = overload;
+        this.out = out;
     }
 
     /** Returns the time of the next scan, or Long.MAX_VALUE if there are no connections. */
@@ -104,7 +107,10 @@ this.out = out;
             String reason = reason(now, link, isServed);
             if (reason != null) {
                 connections.close(link, reason);
-            } else if (isServed && link.hasSession() && connections.admission().hasRequest(link) && !link.output().unread().isAwaited()) {
+            } else if (isServed
+                    && link.hasSession()
+                    && connections.admission().hasRequest(link)
+                    && !link.output().unread().isAwaited()) {
                 checkOldestRequest(now, link);
             }
         }
@@ -118,11 +124,21 @@ this.out = out;
         long millis = now.millisSince(link.timers().waitingSinceNanos);
         Overload cause = causeOfWait(link);
         if (millis > link.timeoutMillis()) {
-            overload.add(Overload.DEADLINE_EXCEEDED, link.sessionId(), now.wallMillis(), out,
-                    () -> "Closing the connection of " + describeWait(link, millis, cause) + " The session stays open.");
+            overload.add(
+                    Overload.DEADLINE_EXCEEDED,
+                    link.sessionId(),
+                    now.wallMillis(),
+                    out,
+                    () -> "Closing the connection of " + describeWait(link, millis, cause)
+                            + " The session stays open.");
             connections.close(link, "a request waited longer than its session timeout");
         } else if (millis >= LOGGED_WAIT_MILLIS && cause != null && cause != Overload.COMMIT_DELAYED) {
-overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " + describeWait(link, millis, cause));
+            overload.log(
+                    cause,
+                    link.sessionId(),
+                    now.wallMillis(),
+                    out,
+                    () -> "Delaying " + describeWait(link, millis, cause));
         }
     }
 
@@ -133,7 +149,9 @@ overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " +
         } else if (link.output().isWaitingForOthers()) {
             return Overload.RESPONSE_DELAYED;
         }
-        return connections.admission().isWaiting(link) || link.requests().isWaitingForTurn() ? Overload.REQUEST_DELAYED : null;
+        return connections.admission().isWaiting(link) || link.requests().isWaitingForTurn()
+                ? Overload.REQUEST_DELAYED
+                : null;
     }
 
     private String describeWait(ClientConnection link, long millis, @Nullable Overload cause) {
@@ -145,7 +163,8 @@ overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " +
         } else if (link.requests().isWaitingForTurn()) {
             awaited = "the writes of other clients, which request_throttle_max_requests limits.";
         } else if (cause == Overload.REQUEST_DELAYED) {
-            awaited = "memory. Other requests fill the limit of " + Sizes.memory(connections.admission().limitBytes()) + ", which grows with -Xmx.";
+            awaited = "memory. Other requests fill the limit of "
+                    + Sizes.memory(connections.admission().limitBytes()) + ", which grows with -Xmx.";
         }
         return RefusalLog.describe(link) + ": its request has waited " + millis + " ms for " + awaited;
     }

@@ -64,7 +64,7 @@ public final class Evictions {
             connections.close(next.link, next.reason);
             if (next.endsSession) {
                 end(now, next.link);
-            }  
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.request.flow.ReadCost;
 import io.matriarch.core.request.read.LinearizableReads;
 import io.matriarch.wire.Bytes;
@@ -135,7 +135,9 @@ public final class QueuedRequest {
     /** The estimated heap use while the request is queued. */
     long heapBytes() {
         RequestSize size = new RequestSize(sizeBytes, opcode);
-        return request instanceof Request.Multi multi ? size.encodedBytes() + (long) multi.ops().size() * OPERATION_BYTES : size.heapBytes();
+        return request instanceof Request.Multi multi
+                ? size.encodedBytes() + (long) multi.ops().size() * OPERATION_BYTES
+                : size.heapBytes();
     }
 
     public ClientConnection link() {

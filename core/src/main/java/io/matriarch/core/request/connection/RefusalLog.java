@@ -1,7 +1,7 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.Overload;
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
@@ -54,11 +54,11 @@ public final class RefusalLog {
     private record Interval(long startNanos, List<String> logged) {}
 
     private final OverloadLog overload;
-private final EffectSink out;
+    private final EffectSink out;
     private final Map<Cause, Interval> intervals = new EnumMap<>(Cause.class);
 
     RefusalLog(OverloadLog overload, EffectSink out) {
-this.overload = overload;
+        this.overload = overload;
         this.out = out;
     }
 
@@ -69,26 +69,36 @@ this.overload = overload;
     /** Logs a read that fails because its response would exceed {@code limitBytes}. */
     public void tooLarge(Now now, QueuedRequest read, long limitBytes) {
         String path = read.request() instanceof Request.GetChildren list ? " " + list.path() : "";
-        overload.add(Overload.RESPONSE_TOO_LARGE, read.link().sessionId(), now.wallMillis(), out, () ->
-                "Rejecting " + OpCode.name(read.opcode()) + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
+        overload.add(
+                Overload.RESPONSE_TOO_LARGE,
+                read.link().sessionId(),
+                now.wallMillis(),
+                out,
+                () -> "Rejecting " + OpCode.name(read.opcode())
+                        + path.substring(0, Math.min(path.length(), MAX_PATH_CHARS))
                         + " of " + describe(read.link()) + " with BadArguments: it exceeds the limit of " + limitBytes
                         + " bytes for one response"
                         + (KeeperRequest.isExtension(read.request())
                                 ? ", or lists more than " + ReadWork.MAX_VISITED_ZNODES + " descendants"
                                 : "")
-                        + "; " + Cause.LARGE_RESPONSE.advice );
+                        + "; " + Cause.LARGE_RESPONSE.advice);
     }
 
     /** Logs a connection that is closed to free memory. */
     void evicted(Now now, ClientConnection link, Cause cause, String reason) {
-        overload.add(Overload.CLIENT_EVICTED, link.sessionId(), now.wallMillis(), out, () -> "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + "." );
+        overload.add(
+                Overload.CLIENT_EVICTED,
+                link.sessionId(),
+                now.wallMillis(),
+                out,
+                () -> "Closing the connection of " + describe(link) + ": " + reason + ". " + cause.advice + ".");
     }
 
     static String describe(ClientConnection link) {
         return "session " + Hex.of(link.sessionId()) + " at " + link.address();
     }
 
-    private void log(Now now, Cause cause, String text ) {
+    private void log(Now now, Cause cause, String text) {
         Interval interval = intervals.get(cause);
         if (interval == null || now.millisSince(interval.startNanos()) >= INTERVAL_MILLIS) {
             interval = new Interval(now.nanos(), new ArrayList<>());

@@ -1,23 +1,24 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.wire.client.OpCode;
-import java.util.List;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Collection;
-import io.matriarch.core.port.RequestSize;
-import io.matriarch.core.request.flow.RequestBacklog;
-import io.matriarch.core.database.Overload;
-import org.jspecify.annotations.Nullable;
-import io.matriarch.core.port.Now;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.matriarch.core.database.HeapLedger;
-import io.matriarch.core.request.flow.FairQueue;
-import io.matriarch.core.port.Event;
-import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.port.RequestSize;
+import io.matriarch.core.request.flow.FairQueue;
+import io.matriarch.core.request.flow.RequestBacklog;
+import io.matriarch.wire.client.OpCode;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Decides when the host may read a request, which then counts until its response (ADR 14). A request that waits stays in the kernel.
  *
@@ -145,8 +146,9 @@ public final class RequestAdmission {
         }
         long bytes = arrival.size.heapBytes();
         boolean overtakes = arrival.size.opcode() == OpCode.PING && bytes <= TINY_BYTES && link.isHeldBack();
-if (link.requests().outstanding() > 0 && !overtakes) {
-            boolean mayPipeline = !link.isOutputBlocked() && !Arrays.asList(overdrawn).contains(link);
+        if (link.requests().outstanding() > 0 && !overtakes) {
+            boolean mayPipeline =
+                    !link.isOutputBlocked() && !Arrays.asList(overdrawn).contains(link);
             if (mayPipeline && link.requests().heapBytes() + 2 * bytes <= freeBytes()) {
                 admit(now, arrival);
             }
@@ -165,7 +167,7 @@ if (link.requests().outstanding() > 0 && !overtakes) {
 
     /** Admits the queued requests for which there is room. */
     void admitQueued(Now now) {
-endOverdrafts();
+        endOverdrafts();
         while (!queue.isEmpty()) {
             Arrival next = queue.poll(this::fits);
             if (next == null) {
@@ -211,7 +213,8 @@ endOverdrafts();
 
     private long heldBytes(ClientConnection link) {
         Arrival arrival = arrivalOf(link);
-        return link.requests().heapBytes() + (arrival != null && arrival.stage == Stage.ADMITTED ? arrival.size.heapBytes() : 0);
+        return link.requests().heapBytes()
+                + (arrival != null && arrival.stage == Stage.ADMITTED ? arrival.size.heapBytes() : 0);
     }
 
     private void admit(Now now, Arrival arrival) {
@@ -250,7 +253,9 @@ endOverdrafts();
     /** Finds the senders that have made no progress within {@code millis}. */
     void scan(Now now, int millis) {
         for (Arrival arrival : arrivals.values()) {
-            boolean isSlow = !arrival.isWaiting() && !arrival.link.requests().isPaused() && now.millisSince(arrival.progressNanos) >= millis;
+            boolean isSlow = !arrival.isWaiting()
+                    && !arrival.link.requests().isPaused()
+                    && now.millisSince(arrival.progressNanos) >= millis;
             arrival.slowScans = isSlow ? arrival.slowScans + 1 : 0;
             retry(now, arrival.link);
         }
@@ -267,7 +272,9 @@ endOverdrafts();
         if (blocked != null) {
             return overdrawn[blocked.overdraft()];
         }
-        List<ClientConnection> stalled = links.stream().filter(link -> isSlowReader(link) && link.output().unread().isStalled(now)).toList();
+        List<ClientConnection> stalled = links.stream()
+                .filter(link -> isSlowReader(link) && link.output().unread().isStalled(now))
+                .toList();
         return stalled.stream().mapToLong(this::heldBytes).sum() > limitBytes() / 2
                 ? Collections.max(stalled, Comparator.comparingLong(this::heldBytes))
                 : null;
@@ -294,7 +301,8 @@ endOverdrafts();
             }
             if (arrival.stage == Stage.BORROWING && sparesOldest) {
                 sparesOldest = false;
-            } else if (arrival.slowScans >= STALL_SCANS && bytes > (largest == null ? TINY_BYTES : largest.size.heapBytes())) {
+            } else if (arrival.slowScans >= STALL_SCANS
+                    && bytes > (largest == null ? TINY_BYTES : largest.size.heapBytes())) {
                 largest = arrival;
             }
         }

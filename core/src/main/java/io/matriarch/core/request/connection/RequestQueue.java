@@ -1,8 +1,8 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.RequestSize;
 import io.matriarch.core.request.flow.OutputMemory;
 import io.matriarch.core.request.flow.RequestBacklog;
 import io.matriarch.core.tree.DataTree;
@@ -70,9 +70,9 @@ public final class RequestQueue extends RequestBacklog.Account {
         isClosed = true;
         backlog.throttle().drop(this, unresolved, held.size());
         dropHeld();
-endVerification();
-endSetWatches();
-while (!queue.isEmpty()) {
+        endVerification();
+        endSetWatches();
+        while (!queue.isEmpty()) {
             removeFirst();
         }
     }
@@ -88,10 +88,10 @@ while (!queue.isEmpty()) {
     }
 
     private static long heapBytesOf(Bytes frame) {
-return RequestSize.of(frame.length(), frame).heapBytes();
-}
+        return RequestSize.of(frame.length(), frame).heapBytes();
+    }
 
-public boolean hasHeld() {
+    public boolean hasHeld() {
         return !held.isEmpty();
     }
 
@@ -141,14 +141,14 @@ public boolean hasHeld() {
     }
 
     private void count(QueuedRequest request) {
-backlog.add(this, request.sizeBytes(), request.heapBytes());
-}
+        backlog.add(this, request.sizeBytes(), request.heapBytes());
+    }
 
-private void uncount(QueuedRequest request) {
-backlog.remove(this, request.sizeBytes(), request.heapBytes());
-}
+    private void uncount(QueuedRequest request) {
+        backlog.remove(this, request.sizeBytes(), request.heapBytes());
+    }
 
-public boolean hasQueued() {
+    public boolean hasQueued() {
         return !queue.isEmpty();
     }
 
@@ -239,7 +239,7 @@ public boolean hasQueued() {
     /** Blocks the connection while the host verifies the credentials in {@code request}. */
     void beginVerification(QueuedRequest request) {
         verifying = request;
-count(request);
+        count(request);
     }
 
     /** Unblocks the connection. Returns the request that was being verified, or null if there is none. */
@@ -247,16 +247,16 @@ count(request);
     QueuedRequest endVerification() {
         QueuedRequest request = verifying;
         verifying = null;
-if (request != null) {
-uncount(request);
-}
+        if (request != null) {
+            uncount(request);
+        }
         return request;
     }
 
     /** Blocks the connection until {@link #continueSetWatches} has restored all watches. */
     public void beginSetWatches(QueuedRequest request, WatchRestore watches) {
         restoring = new PendingSetWatches(request, watches);
-count(request);
+        count(request);
     }
 
     /** Continues the setWatches in progress, if any, and answers it when it is done. */
@@ -269,13 +269,13 @@ count(request);
     }
 
     private void endSetWatches() {
-if (restoring != null) {
-uncount(restoring.request());
-restoring = null;
-}
-}
+        if (restoring != null) {
+            uncount(restoring.request());
+            restoring = null;
+        }
+    }
 
-public boolean hasSetWatchesInProgress() {
+    public boolean hasSetWatchesInProgress() {
         return restoring != null;
     }
 

@@ -1,14 +1,14 @@
 package io.matriarch.core.request.flow;
 
-import java.util.Objects;
-import io.matriarch.core.port.Now;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.Now;
 import io.matriarch.wire.client.Reply;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The output of one connection: the replies and events that wait for the {@link SendWindow}, and the heap and work that they cost. */
-public final class ConnectionOutput   {
+public final class ConnectionOutput {
     /** Shared and always empty. A server may have many connections, and most never queue anything. */
     private static final ArrayDeque<Unsent> NOTHING = new ArrayDeque<>(0);
 

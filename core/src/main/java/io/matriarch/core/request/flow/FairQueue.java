@@ -1,12 +1,13 @@
 package io.matriarch.core.request.flow;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Comparator;
+
 /**
  * The order in which connections get a scarce resource, for input and for output (ADR 14). Each connection waits with one item. A small
  * item passes a large one, but only until the small ones together have had as much. If the next item does not fit, the smallest may pass.
@@ -15,8 +16,10 @@ public final class FairQueue<T> {
     private record Place<T>(T item, long weight, long finish, long number) {}
 
     private final Map<T, Place<T>> places = new HashMap<>();
-    private final TreeSet<Place<T>> byFinish = new TreeSet<>(Comparator.<Place<T>>comparingLong(Place::finish).thenComparingLong(Place::number));
-    private final TreeSet<Place<T>> byWeight = new TreeSet<>(Comparator.<Place<T>>comparingLong(Place::weight).thenComparingLong(Place::number));
+    private final TreeSet<Place<T>> byFinish =
+            new TreeSet<>(Comparator.<Place<T>>comparingLong(Place::finish).thenComparingLong(Place::number));
+    private final TreeSet<Place<T>> byWeight =
+            new TreeSet<>(Comparator.<Place<T>>comparingLong(Place::weight).thenComparingLong(Place::number));
     /** The weight that each item would have received by now if all were served at once. */
     private long virtualTime;
 

@@ -1,7 +1,7 @@
 package io.matriarch.core.request.flow;
 
-import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.HeapLedger;
+import io.matriarch.core.database.OverloadLog;
 
 /** Adds up the heap that responses and events use until clients have read them, and compares it with the ledger's limit (ADR 14). */
 public final class OutputMemory {
@@ -36,10 +36,10 @@ public final class OutputMemory {
     }
 
     OverloadLog overload() {
-return ledger.overload();
-}
+        return ledger.overload();
+    }
 
-EventLog events() {
+    EventLog events() {
         return events;
     }
 
@@ -53,7 +53,8 @@ EventLog events() {
         output.charge(bytes);
         responseBytes += bytes;
         if (responseBytes < 0) {
-            throw new IllegalStateException("responses use " + responseBytes + " bytes after a charge for " + output.id());
+            throw new IllegalStateException(
+                    "responses use " + responseBytes + " bytes after a charge for " + output.id());
         }
     }
 

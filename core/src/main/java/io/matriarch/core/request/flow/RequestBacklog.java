@@ -79,8 +79,9 @@ public final class RequestBacklog {
         throttle.released(frameBytes);
         outstandingBytes -= heapBytes;
         outstanding--;
-if (account.requests == 0 ? account.heapBytes != 0 : account.requests < 0) {
-            throw new IllegalStateException(account.requests + " requests of " + account.link() + " use " + account.heapBytes + " bytes");
+        if (account.requests == 0 ? account.heapBytes != 0 : account.requests < 0) {
+            throw new IllegalStateException(
+                    account.requests + " requests of " + account.link() + " use " + account.heapBytes + " bytes");
         }
     }
 

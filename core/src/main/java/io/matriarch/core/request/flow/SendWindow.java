@@ -79,7 +79,10 @@ public final class SendWindow {
         long limitBytes = memory.limitBytes();
         return memory.responseBytes() >= Math.min(bounds.unreadBytesInAll(), limitBytes / 4)
                 || memory.usedBytes() >= limitBytes / 2
-                || (!waiting.isEmpty() && waiting.peek(next -> memory.missingBytes(next.wanted().heapBytes()) > 0) != null);
+                || (!waiting.isEmpty()
+                        && waiting.peek(next ->
+                                        memory.missingBytes(next.wanted().heapBytes()) > 0)
+                                != null);
     }
 
     /** Whether output of this cost may be built now. If not, {@link #taken} or {@link #nextWaiting} triggers the retry. */
@@ -261,7 +264,7 @@ public final class SendWindow {
         }
         turns.drop(output);
         waiting.remove(output);
-output.setWanted(null);
+        output.setWanted(null);
         memory.charge(output, -output.unread().discard(memory.shared()));
         while (output.hasUnsent()) {
             release(output);

@@ -72,7 +72,6 @@ public final class UnreadOutput {
         return awaitedBytes + sentBytes < windowBytes && !isSlowReader;
     }
 
-
     /** Releases all pins. Returns the heap use that no longer counts. */
     long discard(SharedBuffers shared) {
         long heapBytes = taken(shared);
@@ -91,7 +90,7 @@ public final class UnreadOutput {
         awaitedBytes = 0;
         awaitedSince = null;
         stalledAt = null;
-isSlowReader = false;
+        isSlowReader = false;
         return awaitedHeapBytes + sentHeapBytes;
     }
 
@@ -110,7 +109,6 @@ isSlowReader = false;
         }
     }
 
-
     /** Whether the client was late with its current window at the last scan. */
     public boolean isSlowReader() {
         return isSlowReader;
@@ -120,7 +118,6 @@ isSlowReader = false;
     public long awaitedMillis(Now now) {
         return awaitedSince == null ? 0 : now.millisSince(awaitedSince.nanos());
     }
-
 
     /** Handles the host's report that the client reads nothing. */
     public void stalled(Now now) {

@@ -1,8 +1,7 @@
 package io.matriarch.core.request.service;
 
-import io.matriarch.core.request.connection.RequestAdmission;
-import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.database.Database;
+import io.matriarch.core.database.OverloadLog;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -26,6 +25,7 @@ import io.matriarch.core.request.connection.ConnectionTimeouts;
 import io.matriarch.core.request.connection.Evictions;
 import io.matriarch.core.request.connection.Handshakes;
 import io.matriarch.core.request.connection.OrphanedWrites;
+import io.matriarch.core.request.connection.RequestAdmission;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.core.request.connection.WriterReports;
 import io.matriarch.core.request.flow.OutputMemory;
@@ -85,8 +85,8 @@ public final class ClientService {
         // Flow control.
         RequestBacklog backlog = new RequestBacklog(config.bounds(), out);
         RequestThrottle throttle = backlog.throttle();
-RequestAdmission admission = new RequestAdmission(database.memory().ledger(), backlog, out);
-OverloadLog overload = database.memory().overload();
+        RequestAdmission admission = new RequestAdmission(database.memory().ledger(), backlog, out);
+        OverloadLog overload = database.memory().overload();
         OutputMemory outputMemory = new OutputMemory(database.memory().ledger());
         SendWindow window = new SendWindow(config.bounds(), outputMemory, out);
 

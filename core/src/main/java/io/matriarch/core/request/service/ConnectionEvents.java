@@ -13,7 +13,6 @@ import io.matriarch.core.request.connection.ClientSessions;
 import io.matriarch.core.request.connection.ConnectionTimeouts;
 import io.matriarch.core.request.connection.ServingState;
 import io.matriarch.wire.Bytes;
-import org.jspecify.annotations.Nullable;
 
 /** Handles the events that the host reports for one client. */
 final class ConnectionEvents {
@@ -67,7 +66,7 @@ final class ConnectionEvents {
         } else if (event instanceof Event.ClientStalled stalled) {
             memory.stalled(now, stalled);
         } else if (event instanceof Event.RequestArriving request) {
-arriving(now, request);
+            arriving(now, request);
         }
     }
 
@@ -82,13 +81,13 @@ arriving(now, request);
     void clientFrame(Now now, LinkId id, Bytes frame) {
         ClientConnection link = connections.get(id);
         if (link == null) {
-return;
-}
-startDeadline(now, link);
-connections.admission().received(link);
-if (link.isClosing()) {
-return;
-}
+            return;
+        }
+        startDeadline(now, link);
+        connections.admission().received(link);
+        if (link.isClosing()) {
+            return;
+        }
         output.received(link, now);
         timeouts.noteEndOfLease(now);
         if (link.isEstablished()) {

@@ -55,7 +55,7 @@ final class FrameIntake {
         } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (link.isHeldBack() && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
-window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
+            window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
         } else {
             if (!serving.serves(now, link) && !link.requests().hasHeld() && link.isConnecting()) {
                 link.timers().startHolding(now);
@@ -64,7 +64,6 @@ window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null))
         }
         link.requests().pauseIfFull();
     }
-
 
     private boolean mayProceed(Now now, ClientConnection link) {
         return serving.serves(now, link) && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
@@ -128,7 +127,7 @@ window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null))
             proceed(now, link, held.frame(), held.receivedNanos());
         }
         link.requests().resumeIfDrained();
-connections.admission().retry(now, link);
+        connections.admission().retry(now, link);
     }
 
     /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */

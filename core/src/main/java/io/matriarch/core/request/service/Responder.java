@@ -1,6 +1,5 @@
 package io.matriarch.core.request.service;
 
-import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.request.acl.AccessControl;
@@ -8,6 +7,7 @@ import io.matriarch.core.request.connection.ClientConnection;
 import io.matriarch.core.request.connection.ClientConnections;
 import io.matriarch.core.request.connection.ClientOutput;
 import io.matriarch.core.request.connection.QueuedRequest;
+import io.matriarch.core.request.flow.ConnectionOutput;
 import io.matriarch.core.request.flow.ReadCost;
 import io.matriarch.core.request.flow.SendWindow;
 import io.matriarch.core.request.keeper.KeeperReads;

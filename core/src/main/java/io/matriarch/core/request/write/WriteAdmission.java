@@ -1,8 +1,8 @@
 package io.matriarch.core.request.write;
 
-import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.request.write.ZnodeChanges.Call;
 import io.matriarch.core.tree.DataTree;
@@ -164,18 +164,27 @@ final class WriteAdmission {
     private void reject(Overload cause, Call call, Supplier<String> reason) {
         // Every attempt to open a session has a new id.
         long subject = cause == Overload.SESSIONS_FULL ? 0 : call.sessionId();
-        limits.overload().add(cause, subject, call.wallMillis(), out,
-                () -> explain(cause) + " Rejected " + client(call) + ": " + reason.get() + ".");
+        limits.overload()
+                .add(
+                        cause,
+                        subject,
+                        call.wallMillis(),
+                        out,
+                        () -> explain(cause) + " Rejected " + client(call) + ": " + reason.get() + ".");
     }
 
     private String explain(Overload cause) {
         return switch (cause) {
-            case TREE_FULL -> "Rejecting writes that grow the tree with BadArguments. " + limits.describeFull(treeBytes());
-            case PROPOSALS_FULL -> "Rejecting writes with OperationTimeout: uncommitted proposals use more than their share"
-                    + " of heap. Check the disks and the network, or raise -Xmx.";
-            case MULTI_TOO_LARGE -> "Rejecting a multi with BadArguments: the free heap is too small. Split it, or raise -Xmx.";
-            case SESSIONS_FULL -> "Rejecting new sessions: the heap allows " + limits.budget().maxSessions()
-                    + ". Look for a client that leaks sessions, or raise -Xmx.";
+            case TREE_FULL ->
+                "Rejecting writes that grow the tree with BadArguments. " + limits.describeFull(treeBytes());
+            case PROPOSALS_FULL ->
+                "Rejecting writes with OperationTimeout: uncommitted proposals use more than their share"
+                        + " of heap. Check the disks and the network, or raise -Xmx.";
+            case MULTI_TOO_LARGE ->
+                "Rejecting a multi with BadArguments: the free heap is too small. Split it, or raise -Xmx.";
+            case SESSIONS_FULL ->
+                "Rejecting new sessions: the heap allows " + limits.budget().maxSessions()
+                        + ". Look for a client that leaks sessions, or raise -Xmx.";
             default -> throw new IllegalArgumentException(cause + " does not reject a write");
         };
     }

@@ -1,10 +1,10 @@
 package io.matriarch.core.zab.leader;
 
-import java.util.Objects;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an up-to-date learner: UPTODATE has been sent, and it receives the broadcast (ZAB-R6). */
@@ -26,7 +26,7 @@ final class ActiveLearner implements LearnerState {
 
     long owesSinceNanos;
     /** Whether the learner lacked a commit of half a tick before when {@link ReplicationLag} last checked. */
-boolean isBehind;
+    boolean isBehind;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
 

@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import java.util.stream.Collectors;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
@@ -14,6 +13,7 @@ import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ final class CommitTracker {
     private final Listener listener;
 
     private Zxid ownLogged = Zxid.NONE;
-private boolean isSnapshotBehind;
+    private boolean isSnapshotBehind;
     private @Nullable Proposal reconfiguration;
     private @Nullable ServerId successor;
     /** The last proposal made while the latest reconfiguration was pending; null once that proposal is committed. */
@@ -126,8 +126,11 @@ private boolean isSnapshotBehind;
         return isOwnDiskBehind()
                 ? "the disk of this server, the leader"
                 : "a quorum. Check the CPU, disk and network of the servers that have not stored them: "
-                        + membership.active().voters().stream().filter(sid -> oldest.isAfter(loggedBy(sid))).sorted()
-                                .map(ServerId::toString).collect(Collectors.joining(", "));
+                        + membership.active().voters().stream()
+                                .filter(sid -> oldest.isAfter(loggedBy(sid)))
+                                .sorted()
+                                .map(ServerId::toString)
+                                .collect(Collectors.joining(", "));
     }
 
     /** Commits all proposals that have reached a quorum. */

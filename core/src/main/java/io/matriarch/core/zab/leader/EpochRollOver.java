@@ -150,7 +150,8 @@ public final class EpochRollOver {
 
     private boolean haveAllAnswered() {
         return links.active().stream()
-                .allMatch(learner -> learner.rollOver == Step.NONE || learner.rollOver == Step.TAKEN || learner.isBehind);
+                .allMatch(
+                        learner -> learner.rollOver == Step.NONE || learner.rollOver == Step.TAKEN || learner.isBehind);
     }
 
     private void askForPromises() {

@@ -151,7 +151,11 @@ public final class HandOver {
         boolean isLate = clock.now().isAtOrAfter(deadlineNanos);
         if (successor != null) {
             // Let the learners close first. A TCP reset from this side could discard the packet before they read it.
-            if (isLate || successors.followingVoters().allMatch(learner -> learner.isBehind && history.lastLogged().isAfter(learner.ackedThrough))) {
+            if (isLate
+                    || successors
+                            .followingVoters()
+                            .allMatch(learner ->
+                                    learner.isBehind && history.lastLogged().isAfter(learner.ackedThrough))) {
                 leave(successor);
             }
             return;

@@ -1,16 +1,17 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.Zxid;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import io.matriarch.core.port.LogEntry;
-import io.matriarch.core.port.LinkId;
-import io.matriarch.core.zab.log.History;
-import io.matriarch.core.port.Event;
-import io.matriarch.core.port.EffectSink;
-import io.matriarch.core.port.Effect;
-import java.util.Deque;
-import java.util.ArrayDeque;
+
 /** Reads the history in order for one learner, a batch at a time: from memory if it is still there, and otherwise from the log. */
 final class HistoryReader {
     private final History history;

@@ -60,7 +60,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Creates a leader. {@code isExpected} means that every voter took part in the election, so all are expected to connect. */
     public Leader(ZabContext zab, boolean isExpected) {
         this.zab = zab;
-        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
+        this.links = new LearnerLinks(
+                zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
         long expectedUntilNanos =
                 isExpected ? zab.now().plusMillis(zab.limits().initMillis() / 2) : VoterSupport.NOBODY_EXPECTED;
         this.support = new VoterSupport(
@@ -68,8 +69,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         this.emptyLearners = new EmptyLearners(zab);
         this.discovery = new LeaderDiscovery(
                 zab.membership(), zab.epochs(), zab.history(), zab.gate(), zab.capabilities(), links, support, exit);
-        this.synchronization =
-                new LeaderSynchronization(zab, links);
+        this.synchronization = new LeaderSynchronization(zab, links);
         this.electedNanos = zab.now().nanos();
         enter(Phase.PROMISES);
     }
@@ -307,7 +307,6 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         advanceIfQuorum();
     }
 
-
     @Override
     public void acknowledgedNewLeader(LearnerLink link) {
         support.addIfVoter(link);
@@ -322,9 +321,9 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     @Override
     public void ping() {
         if (phase == Phase.SYNCHRONIZATION) {
-links.copy().forEach(synchronization::reconsider);
-}
-links.ping(zab.history().lastLogged());
+            links.copy().forEach(synchronization::reconsider);
+        }
+        links.ping(zab.history().lastLogged());
     }
 
     @Override
@@ -365,10 +364,10 @@ links.ping(zab.history().lastLogged());
                 awaitQuorum(); // a large snapshot is making progress, and another leader would have to start over
             }
             if (broadcast == null) {
-link.feed.linkWritable();
-} else {
-broadcast.linkWritable(link);
-}
+                link.feed.linkWritable();
+            } else {
+                broadcast.linkWritable(link);
+            }
         }
     }
 
@@ -518,7 +517,7 @@ broadcast.linkWritable(link);
     @Override
     public void setSnapshotBehind(boolean isBehind) {
         if (broadcast != null && !exit.isDue()) {
-broadcast.setSnapshotBehind(isBehind);
+            broadcast.setSnapshotBehind(isBehind);
         }
     }
 }

@@ -46,8 +46,8 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     private final CommitTracker commitment;
     private final Proposer proposer;
     private final ReplicationLag lag;
-private final TransferPacer pacer;
-private final MemberTreeLimits treeLimits;
+    private final TransferPacer pacer;
+    private final MemberTreeLimits treeLimits;
     private final SessionCloses closes;
     private final LeaderRequests requests;
     private final ZnodeReaper removals;
@@ -92,8 +92,8 @@ private final MemberTreeLimits treeLimits;
                 exit,
                 Zxid.of(discovery.epoch(), 0));
         this.lag = new ReplicationLag(zab, links);
-this.pacer = new TransferPacer(zab, links);
-this.treeLimits = new MemberTreeLimits(zab, links);
+        this.pacer = new TransferPacer(zab, links);
+        this.treeLimits = new MemberTreeLimits(zab, links);
         this.closes = new SessionCloses(zab, proposer);
         this.requests = new LeaderRequests(zab, sessions, proposer, closes, confirmed);
         this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
@@ -223,7 +223,7 @@ this.treeLimits = new MemberTreeLimits(zab, links);
 
     @Override
     public void treeLimitReported() {
-treeLimits.apply();
+        treeLimits.apply();
     }
 
     @Override
@@ -235,7 +235,7 @@ treeLimits.apply();
         ActiveLearner learner = synchronization.end(link, deferred);
         if (learner != null) {
             heartbeats.begin(learner);
-treeLimits.apply();
+            treeLimits.apply();
             EnsembleIds.learnerJoined(zab, links, link);
         }
     }
@@ -258,10 +258,10 @@ treeLimits.apply();
     }
 
     void linkWritable(LearnerLink link) {
-pacer.linkWritable(link);
-}
+        pacer.linkWritable(link);
+    }
 
-private void pinged(ActiveLearner learner, QuorumPacket packet) {
+    private void pinged(ActiveLearner learner, QuorumPacket packet) {
         for (SessionTouch touch : SessionTouch.decodeAll(packet.data())) {
             sessions.touch(zab.now(), touch.sessionId(), touch.timeoutMillis());
         }
@@ -326,7 +326,7 @@ private void pinged(ActiveLearner learner, QuorumPacket packet) {
         zab.history().traceFirstCommit(before, newest, zab.out());
         proposer.applied(newest);
         lag.committed();
-treeLimits.committed();
+        treeLimits.committed();
         lease.committed();
         resignIfTreeIsWrong();
         confirmed.answer();
@@ -360,7 +360,7 @@ treeLimits.committed();
     /** Advances waiting closeSessions, a leadership transfer or an epoch rollover. */
     void advance() {
         closes.advance();
-pacer.advance();
+        pacer.advance();
         succession.advance();
         if (exit.isDue() || succession.isHandingOver()) {
             return;
@@ -379,16 +379,16 @@ pacer.advance();
     /** Starts a ping round and renews the sessions of this server's own clients. Called every half tick. */
     @Override
     public void ping() {
-if (!isRetired) {
-lag.check();
-lag.reportSlowCommit(commitment::describeAwaited);
-links.copy().forEach(synchronization::reconsider);
-}
-treeLimits.apply();
+        if (!isRetired) {
+            lag.check();
+            lag.reportSlowCommit(commitment::describeAwaited);
+            links.copy().forEach(synchronization::reconsider);
+        }
+        treeLimits.apply();
         KeeperSurvey.refresh(zab, links);
         touchOwn();
         // A request that waits for the next epoch may still belong to a closed session.
-        if (!proposer.isHolding()   && closes.isEmpty()) {
+        if (!proposer.isHolding() && closes.isEmpty()) {
             leaderSessions.answeredByAll(pingRounds.answeredByAll());
         }
         pingRounds.begin();

@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.DurabilityGate;
@@ -9,6 +8,7 @@ import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.quorum.Heartbeat;
 import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +160,8 @@ public final class LeaderHeartbeats {
         int leastMillis = isShort ? learner.heartbeats.minTimeoutMillis(timeoutMillis) : timeoutMillis;
         learner.heartbeats.sent(number, clock.now().nanos(), leastMillis);
         Heartbeat heartbeat = new Heartbeat(timeoutMillis, leastMillis);
-        learner.link.feed.sendAhead(new QuorumPacket(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode(), null));
+        learner.link.feed.sendAhead(
+                new QuorumPacket(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode(), null));
     }
 
     /** Handles the response to a fast heartbeat. */

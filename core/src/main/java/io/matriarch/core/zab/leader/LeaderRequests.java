@@ -1,14 +1,14 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.core.zab.ObserverConfig;
-import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.LeaseWait;
+import io.matriarch.core.zab.ObserverConfig;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.StepClock;
+import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
@@ -58,7 +58,6 @@ final class LeaderRequests implements Upstream {
         write(request, null, clientService.isLocal(request.sessionId()));
     }
 
-
     private void write(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
         if (request.opcode() == OpCode.CLOSE_SESSION && !needsOrder(origin)) {
             closes.submit(origin, request.sessionId(), () -> proposer.propose(request, origin, isLocalHere));
@@ -80,11 +79,7 @@ final class LeaderRequests implements Upstream {
 
     @Override
     public void sync(long sessionId, int cxid, Bytes body) {
-        inTurn(
-                null,
-                sessionId,
-                 
-                () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
+        inTurn(null, sessionId, () -> sync(null, proposer.lastProposed(), () -> clientService.synced(clock.now())));
     }
 
     @Override
@@ -112,7 +107,7 @@ final class LeaderRequests implements Upstream {
     void forwarded(ActiveLearner learner, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.decode(packet.data());
         if (request.opcode() == OpCode.SYNC) {
-            inTurn(learner.link, request.sessionId(),   () -> sync(learner));
+            inTurn(learner.link, request.sessionId(), () -> sync(learner));
             return;
         }
         // Compat: ZooKeeper learners send null with createSession, and with closeSession for a session that has no
@@ -165,7 +160,7 @@ final class LeaderRequests implements Upstream {
                 link,
                 LeaderConfirmationQueue.Kind.REVALIDATION,
                 Zxid.ZERO,
-                () -> inTurn(link, asked.sessionId(),   take));
+                () -> inTurn(link, asked.sessionId(), take));
     }
 
     private boolean resume(Revalidation asked, ServerId through) {

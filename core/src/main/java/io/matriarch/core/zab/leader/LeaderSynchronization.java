@@ -1,8 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.quorum.QuorumPacket;
-import java.util.Objects;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -18,10 +15,13 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.log.SyncPlan;
 import io.matriarch.core.zab.role.Capabilities;
+import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Synchronizes learners with the leader's history: DIFF, TRUNC or SNAP, then NEWLEADER, and finally UPTODATE (ZAB-8). */
@@ -33,12 +33,12 @@ final class LeaderSynchronization {
     private static final int INSTALL_BYTES = 4 << 20;
 
     private final ZabContext zab;
-private final History history;
+    private final History history;
     private final Membership membership;
     private final ObserverConfig observers;
     private final EffectSink out;
     private final LearnerLinks links;
-private final MemberTreeLimits treeLimits;
+    private final MemberTreeLimits treeLimits;
 
     private long epoch;
     private boolean isEstablished;
@@ -108,7 +108,9 @@ private final MemberTreeLimits treeLimits;
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             finish(link, sync, "TRUNC");
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
-            link.feed.reader().openLog(learner.logEnd(), fromLog.upTo(), history.config().snapshotSizeFactor());
+            link.feed
+                    .reader()
+                    .openLog(learner.logEnd(), fromLog.upTo(), history.config().snapshotSizeFactor());
         } else {
             beginSnapshot(link, sync);
         }
@@ -148,12 +150,16 @@ private final MemberTreeLimits treeLimits;
         boolean isComparable = !link.isOfUnknownHistory || learner.logEnd().equals(Zxid.ZERO);
         boolean hasFailed = usual instanceof SyncPlan.FromLog && logFailedThrough.isAfter(learner.logEnd());
         boolean isTooLong = usual instanceof SyncPlan.Diff diff && prefersSnapshot(link, bytesOf(diff.entries()));
-        return canFollow && isComparable && !hasFailed && !isTooLong && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
+        return canFollow && isComparable && !hasFailed && !isTooLong && !isCountedZooKeeperObserver(link)
+                ? usual
+                : new SyncPlan.Snap();
     }
 
     /** A backup needs every transaction, and {@code snapshotSizeFactor=0} asks for them. */
     private boolean prefersSnapshot(LearnerLink link, long diffBytes) {
-        return isSnapshotCheaper(history, diffBytes) && !link.isTool(membership) && history.config().snapshotSizeFactor() != 0;
+        return isSnapshotCheaper(history, diffBytes)
+                && !link.isTool(membership)
+                && history.config().snapshotSizeFactor() != 0;
     }
 
     static boolean isSnapshotCheaper(History history, long diffBytes) {
@@ -183,10 +189,7 @@ private final MemberTreeLimits treeLimits;
         return others >= (takesSnapshot ? observers.maxSnapSyncs() : observers.maxDiffSyncs());
     }
 
-
     // --- DIFF from the log on disk (ZAB-8.1 case 5, ZAB-R11) ------------------------------------------------------
-
-
 
     /** Handles a batch of entries read from the log. */
     void logRead(Event.LogRead read) {
@@ -199,7 +202,9 @@ private final MemberTreeLimits treeLimits;
             searched(link, sync, read);
         } else if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
             abandonLog(link, "the log could not be read to the end");
-        } else if (!link.isActive() && !link.has(Capabilities.SLOWS_DOWN) && exceedsHeap(read.entries(), link.feed.sentBytes())) {
+        } else if (!link.isActive()
+                && !link.has(Capabilities.SLOWS_DOWN)
+                && exceedsHeap(read.entries(), link.feed.sentBytes())) {
             abandonLog(link, "the missing part of the log exceeds this server's tree limit");
         } else {
             link.feed.advance();
@@ -228,9 +233,9 @@ private final MemberTreeLimits treeLimits;
     private boolean exceedsHeap(List<LogEntry> sample, long diffBytes) {
         long entryBytes = Math.max(1, bytesOf(sample) / Math.max(1, sample.size()));
         return !sample.isEmpty()
-                && diffBytes / entryBytes * (PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entryBytes)) > history.memory().treeLimitBytes();
+                && diffBytes / entryBytes * (PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entryBytes))
+                        > history.memory().treeLimitBytes();
     }
-
 
     /**
      * Whether the search for the learner's position must end. The learner leaves after {@code initLimit} without a packet, and its next
@@ -248,9 +253,8 @@ private final MemberTreeLimits treeLimits;
         }
         Zxid last = first.get(first.size() - 1).zxid();
         long rest = upTo().counter() - (last.epoch() == upTo().epoch() ? last.counter() : 0);
-return bytesOf(first) / first.size() * (first.size() + rest);
+        return bytesOf(first) / first.size() * (first.size() + rest);
     }
-
 
     /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
     private void abandonLog(LearnerLink link, String reason) {
@@ -291,15 +295,7 @@ return bytesOf(first) / first.size() * (first.size() + rest);
         return takesLabel && start.isAfter(snapshotZxid) ? start : snapshotZxid;
     }
 
-
     // --- NEWLEADER and UPTODATE ----------------------------------------------------------------------------------
-
-
-
-
-
-
-
 
     /** Sends the rest of the history, followed by NEWLEADER. */
     private void finish(LearnerLink link, LearnerState.Synchronizing sync, String how) {
@@ -382,8 +378,11 @@ return bytesOf(first) / first.size() * (first.size() + rest);
 
     /** ZAB-R6: proposals and commits that were withheld since NEWLEADER follow UPTODATE, in order. */
     private void sendHeldBack(LearnerLink link, DeferredCommits deferred) {
-        link.feed.sendHistory(history.lastCommitted(),
-                entry -> link.isObserver ? List.of(deferred.inform(entry)) : List.of(Proposal.packet(entry), deferred.commit(entry)));
+        link.feed.sendHistory(
+                history.lastCommitted(),
+                entry -> link.isObserver
+                        ? List.of(deferred.inform(entry))
+                        : List.of(Proposal.packet(entry), deferred.commit(entry)));
         if (!link.isObserver) {
             history.pending().forEach(outstanding -> link.send(Proposal.packet(outstanding.entry())));
         }

@@ -1,22 +1,23 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.log.Proposal;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
-import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.quorum.PacketType;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import io.matriarch.core.port.LogEntry;
-import java.util.List;
-import io.matriarch.core.zab.log.History;
-import java.util.function.Function;
-import io.matriarch.core.tree.FrozenTree;
-import io.matriarch.core.port.EffectSink;
-import io.matriarch.core.port.Effect;
-import java.util.Deque;
-import io.matriarch.core.zab.role.Capabilities;
+import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Sends packets to one learner in order, at the learner's pace and with bounded memory (ZAB-R38).
  *
@@ -27,7 +28,7 @@ final class LearnerFeed {
     /** The socket's own buffer keeps the connection busy between two windows. */
     private static final int WINDOW_BYTES = 512 << 10;
     /** Behind this many items, a newer PING replaces an older one. Syncs can start thousands of rounds a second. */
-private static final int PING_ITEMS = 64;
+    private static final int PING_ITEMS = 64;
 
     private sealed interface Item permits Packet, Range, Snapshot {}
 
@@ -35,13 +36,13 @@ private static final int PING_ITEMS = 64;
 
     private record Snapshot(FrozenTree tree) implements Item {}
 
-
     /**
      * The entries up to {@code through}, and the COMMITs up to {@code committed}.
      *
      * @param form gives the packets of a committed entry; null for a range of the broadcast, which later packets extend
      */
-    private record Range(Zxid through, Zxid committed, @Nullable Function<LogEntry, List<QuorumPacket>> form) implements Item {}
+    private record Range(
+            Zxid through, Zxid committed, @Nullable Function<LogEntry, List<QuorumPacket>> form) implements Item {}
 
     private final LearnerLink link;
     private final History history;
@@ -60,8 +61,8 @@ private static final int PING_ITEMS = 64;
     private boolean isWindowFull;
     private boolean isPaused;
     private @Nullable Runnable whenSent;
-/** The PING that joins the queue when that advances. */
-private @Nullable QuorumPacket latePing;
+    /** The PING that joins the queue when that advances. */
+    private @Nullable QuorumPacket latePing;
 
     LearnerFeed(LearnerLink link, History history, EffectSink out) {
         this.link = link;
@@ -118,9 +119,9 @@ private @Nullable QuorumPacket latePing;
             Zxid zxid = new Zxid(packet.zxid());
             queue.addLast(isEntry ? new Range(zxid, open.committed, null) : new Range(open.through, zxid, null));
         } else if (packet.type() == PacketType.PING && queue.size() >= PING_ITEMS) {
-latePing = packet;
-} else {
-add(new Packet(packet));
+            latePing = packet;
+        } else {
+            add(new Packet(packet));
         }
     }
 
@@ -167,7 +168,7 @@ add(new Packet(packet));
             removeFirst();
         }
         whenSent = null;
-reader.reset();
+        reader.reset();
     }
 
     /** While anything waits, recent commits stay in memory as far as the heap allows, which is faster than the log. */
@@ -192,11 +193,11 @@ reader.reset();
     /** Sends as much of the queue as the window and the log allow. */
     void advance() {
         while (!queue.isEmpty() && complete(queue.getFirst())) {
-if (latePing != null) {
-add(new Packet(latePing));
-latePing = null;
-}
-removeFirst();
+            if (latePing != null) {
+                add(new Packet(latePing));
+                latePing = null;
+            }
+            removeFirst();
         }
         Runnable action = whenSent;
         if (action != null && queue.isEmpty()) {
@@ -236,7 +237,8 @@ removeFirst();
                 return false;
             } else if (entry == null || entry.zxid().isAfter(range.through)) {
                 if (range.through.counter() != 0) {
-                    throw new IllegalStateException("the history has no entry between " + sent + " and " + range.through);
+                    throw new IllegalStateException(
+                            "the history has no entry between " + sent + " and " + range.through);
                 }
                 startAfter(range.through); // the label of a snapshot, which has no entry
             } else if (range.form != null) {

@@ -1,13 +1,13 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.database.MemoryBudget;
-import io.matriarch.core.zab.log.History;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.Standing;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.PacketSender;
 import io.matriarch.wire.Bytes;
@@ -56,7 +56,7 @@ final class LearnerLink {
         this.id = id;
         this.address = address;
         this.packets = packets;
-this.feed = new LearnerFeed(this, history, out);
+        this.feed = new LearnerFeed(this, history, out);
         this.lastHeardNanos = now.nanos();
     }
 
@@ -168,20 +168,19 @@ this.feed = new LearnerFeed(this, history, out);
     }
 
     String describe() {
-return who() + " at " + address;
-}
+        return who() + " at " + address;
+    }
 
-String who() {
+    String who() {
         return sid.value() < 0 ? address : "server " + sid;
     }
 
     /** Echoes a KEEPALIVE, unless it would end up inside a snapshot or the heartbeats have taken over. */
     void echo(QuorumPacket keepAlive) {
         if (!isNew() && !isActive()) {
-feed.sendAhead(keepAlive);
+            feed.sendAhead(keepAlive);
         }
     }
-
 
     void send(QuorumPacket packet) {
         feed.send(packet);

@@ -1,13 +1,13 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.database.Overload;
-import io.matriarch.core.zab.log.History;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ObserverLink;
 import io.matriarch.core.zab.role.PacketSender;
@@ -70,13 +70,15 @@ final class LearnerLinks {
             Membership membership,
             Limits limits,
             StepClock clock,
-            PacketSender packets, History history, EffectSink out,
+            PacketSender packets,
+            History history,
+            EffectSink out,
             Handler server) {
         this.membership = membership;
         this.limits = limits;
         this.clock = clock;
         this.packets = packets;
-this.history = history;
+        this.history = history;
         this.out = out;
         this.namesakes = new DuplicateLearners(limits, this, clock.now());
         this.server = server;
@@ -190,9 +192,15 @@ this.history = history;
     /** Closes the connection of a learner that cannot keep up, and reports that. */
     void dropAsSlow(LearnerLink link, String reason) {
         String action = link.isActive() ? "Disconnecting " : "Restarting the synchronization of ";
-        history.memory().overload().add(Overload.LEARNER_DROPPED, link.sid.value(), clock.now().wallMillis(), out,
-                () -> action + link.describe() + ", the slowest peer: " + reason
-                + ". It rejoins when it can keep up. Check its CPU, disk and network.");
+        history.memory()
+                .overload()
+                .add(
+                        Overload.LEARNER_DROPPED,
+                        link.sid.value(),
+                        clock.now().wallMillis(),
+                        out,
+                        () -> action + link.describe() + ", the slowest peer: " + reason
+                                + ". It rejoins when it can keep up. Check its CPU, disk and network.");
         drop(link, reason);
     }
 
@@ -209,9 +217,9 @@ this.history = history;
         for (LearnerLink link : copy()) {
             String why = link.whySilent(now, limits);
             if (why != null && link.state() instanceof ActiveLearner learner && learner.isBehind) {
-dropAsSlow(link, why);
-} else if (why != null) {
-drop(link, why);
+                dropAsSlow(link, why);
+            } else if (why != null) {
+                drop(link, why);
             }
         }
         namesakes.settle(this::received);
@@ -254,7 +262,7 @@ drop(link, why);
     }
 
     private void gone(LearnerLink link, String reason) {
-link.feed.close();
+        link.feed.close();
         findActive();
         out.trace(new TraceEvent.LinkClosed(link.id, link.who(), reason));
         String warning = namesakes.ended(link, clock.now());
@@ -316,8 +324,6 @@ link.feed.close();
             }
         }
     }
-
-
 
     private void dispatch(LearnerLink link, QuorumPacket packet) {
         LearnerState state = link.state();

@@ -56,6 +56,4 @@ sealed interface LearnerState
      * @param sentBytes {@link LearnerFeed#sentBytes} at that moment
      */
     record Pass(Zxid through, long startNanos, long appliedBytes, long sentBytes) {}
-
-
 }

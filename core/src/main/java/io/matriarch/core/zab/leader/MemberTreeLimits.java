@@ -1,10 +1,11 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.TreeLimit;
-import io.matriarch.core.database.Overload;
-import io.matriarch.core.database.MemoryLimits;
-import io.matriarch.core.database.MemoryBudget;
+
 /** Applies the tree limits that learners report. The limit is what a quorum can hold, and a smaller learner stays out (ZAB-R39). */
 final class MemberTreeLimits {
     private final ZabContext zab;
@@ -21,7 +22,9 @@ final class MemberTreeLimits {
         if (!isQuorumFor(MemoryBudget.NO_LIMIT)) {
             for (ActiveLearner learner : links.active()) {
                 long limitBytes = learner.link.treeLimitBytes;
-                if (!learner.link.isObserver && (limiting == null || limitBytes > limiting.treeLimitBytes) && isQuorumFor(limitBytes)) {
+                if (!learner.link.isObserver
+                        && (limiting == null || limitBytes > limiting.treeLimitBytes)
+                        && isQuorumFor(limitBytes)) {
                     limiting = learner.link;
                 }
             }
@@ -66,6 +69,9 @@ final class MemberTreeLimits {
     void reportTooSmall(LearnerLink link) {
         long treeBytes = zab.history().tree().heapBytes();
         link.send(new TreeLimit(zab.self(), treeBytes).packet());
-        zab.report(Overload.LEARNER_TOO_SMALL, link.sid.value(), () -> MemoryLimits.describeTooSmall(link.who(), treeBytes, link.treeLimitBytes));
+        zab.report(
+                Overload.LEARNER_TOO_SMALL,
+                link.sid.value(),
+                () -> MemoryLimits.describeTooSmall(link.who(), treeBytes, link.treeLimitBytes));
     }
 }

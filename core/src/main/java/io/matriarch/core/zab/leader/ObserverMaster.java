@@ -43,8 +43,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     private final LearnerLinks links;
     private final LeaderSynchronization synchronization;
     private final SessionRoutes routes;
-private final ReplicationLag lag;
-private final MemberTreeLimits treeLimits;
+    private final ReplicationLag lag;
+    private final MemberTreeLimits treeLimits;
     private final Map<Long, Integer> touched = new LinkedHashMap<>();
 
     /** Serves observers in {@code epoch}, which this follower has entered. */
@@ -54,12 +54,12 @@ private final MemberTreeLimits treeLimits;
         this.epoch = epoch;
         this.forwarding = forwarding;
         this.routes = new SessionRoutes(zab.history());
-        this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
-        this.synchronization =
-                new LeaderSynchronization(zab, links);
+        this.links = new LearnerLinks(
+                zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
+        this.synchronization = new LeaderSynchronization(zab, links);
         this.lag = new ReplicationLag(zab, links);
-this.treeLimits = new MemberTreeLimits(zab, links);
-synchronization.enter(epoch);
+        this.treeLimits = new MemberTreeLimits(zab, links);
+        synchronization.enter(epoch);
         synchronization.established();
         zab.out().emit(new Effect.ListenForObservers());
     }
@@ -148,7 +148,6 @@ synchronization.enter(epoch);
         }
     }
 
-
     @Override
     public void acknowledgedNewLeader(LearnerLink link) {
         if (forwarding.acceptsKeeperWrites()) {
@@ -187,15 +186,18 @@ synchronization.enter(epoch);
     /** Called after the entries passed to {@link #inform} have been applied. */
     public void committed() {
         lag.committed();
-treeLimits.committed();
+        treeLimits.committed();
         for (LearnerLink link : links.copy()) {
             if (link.state() instanceof LearnerState.AwaitingHistory learner && !treeLimits.isTooSmall(link)) {
-beginIfReached(link, learner);
-}
-if (link.state() instanceof LearnerState.Synchronizing sync) {
+                beginIfReached(link, learner);
+            }
+            if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    links.dropAsSlow(link, "the writes during its synchronization exceed observerMaster.sizeLimit=" + zab.observers().heldBackBytes());
+                    links.dropAsSlow(
+                            link,
+                            "the writes during its synchronization exceed observerMaster.sizeLimit="
+                                    + zab.observers().heldBackBytes());
                 }
             }
         }
@@ -311,7 +313,7 @@ if (link.state() instanceof LearnerState.Synchronizing sync) {
     @Override
     public void ping() {
         lag.check();
-links.ping(zab.history().lastLogged());
+        links.ping(zab.history().lastLogged());
     }
 
     public void timePassed(Now now) {

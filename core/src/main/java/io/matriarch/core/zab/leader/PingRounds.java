@@ -39,7 +39,7 @@ public final class PingRounds {
         isNextWanted = false;
         overlapNanos = clock.now().plusMillis(OVERLAP_MILLIS);
         for (LearnerLink link : links.all()) {
-link.roundBefore = Math.min(link.roundBefore, started - 1);
+            link.roundBefore = Math.min(link.roundBefore, started - 1);
             if (link.state() instanceof ActiveLearner learner) {
                 heartbeats.roundBegun(learner, started);
             }
@@ -99,7 +99,8 @@ link.roundBefore = Math.min(link.roundBefore, started - 1);
     /** The highest round that every learner has answered, or that preceded its synchronization. */
     long answeredByAll() {
         return links.all().stream()
-                .mapToLong(link -> link.state() instanceof ActiveLearner learner ? learner.echoedRound : link.roundBefore)
+                .mapToLong(
+                        link -> link.state() instanceof ActiveLearner learner ? learner.echoedRound : link.roundBefore)
                 .reduce(started, Math::min);
     }
 

@@ -1,16 +1,17 @@
 package io.matriarch.core.zab.leader;
 
-import java.util.Objects;
-import io.matriarch.wire.Zxid;
-import io.matriarch.core.zab.role.ZabContext;
-import java.util.function.Supplier;
-import io.matriarch.wire.text.Sizes;
-import java.util.function.Predicate;
 import io.matriarch.core.database.Overload;
-import java.util.List;
-import io.matriarch.core.zab.log.History;
 import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.text.Sizes;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 /** Reports the servers that are behind, and disconnects the learners that cannot keep up. No write waits for a learner (ZAB-R36). */
 final class ReplicationLag {
     /** The limit of the responses that wait in one feed between its transactions. */
@@ -34,7 +35,8 @@ final class ReplicationLag {
     /** Called every half tick. */
     void check() {
         marks.add(new Mark(zab.now().nanos(), history.lastLogged(), history.lastCommitted(), history.appliedBytes()));
-        while (marks.size() > 1 && zab.now().millisSince(marks.get(1).nanos) > zab.limits().syncMillis()) {
+        while (marks.size() > 1
+                && zab.now().millisSince(marks.get(1).nanos) > zab.limits().syncMillis()) {
             marks.remove(0);
         }
         for (LearnerLink link : links.copy()) {
@@ -43,7 +45,9 @@ final class ReplicationLag {
             } else if (link.state() instanceof ActiveLearner learner) {
                 check(learner);
             } else if (link.state() instanceof LearnerState.Synchronizing sync && isLosing(link, sync)) {
-                links.dropAsSlow(link, "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
+                links.dropAsSlow(
+                        link,
+                        "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
             }
         }
     }
@@ -57,7 +61,7 @@ final class ReplicationLag {
         Zxid position = link.isObserver ? link.feed.sent() : learner.ackedThrough;
         Mark missed = oldest(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
         long millis = zab.now().millisSince(missed.nanos);
-learner.isBehind = millis > 0;
+        learner.isBehind = millis > 0;
         if (millis < zab.limits().tickMillis()) {
             return;
         }
@@ -66,24 +70,35 @@ learner.isBehind = millis > 0;
                 : millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
             links.dropAsSlow(link, "it is " + millis + " ms behind");
         } else {
-            zab.report(Overload.LEARNER_BEHIND, link.sid.value(), () -> "Replication to " + link.describe() + " is at least "
-                    + millis + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
+            zab.report(
+                    Overload.LEARNER_BEHIND,
+                    link.sid.value(),
+                    () -> "Replication to " + link.describe() + " is at least " + millis
+                            + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
         }
     }
 
     /** A new snapshot keeps a slow server close, so that it can join quickly once the quorum needs it. */
     private boolean isLosing(LearnerLink link, LearnerState.Synchronizing sync) {
         LearnerState.Pass pass = sync.pass;
-        if (pass == null || link.feed.queued() == 0 || link.isTool(zab.membership())
+        if (pass == null
+                || link.feed.queued() == 0
+                || link.isTool(zab.membership())
                 || !LeaderSynchronization.isSnapshotCheaper(history, lackingBytes(link, sync))) {
             return false;
         }
         boolean isSlower = history.appliedBytes() - pass.appliedBytes() > link.feed.sentBytes() - pass.sentBytes();
-        return isNeeded(link) || (isSlower && zab.now().millisSince(pass.startNanos()) > zab.limits().syncMillis());
+        return isNeeded(link)
+                || (isSlower
+                        && zab.now().millisSince(pass.startNanos())
+                                > zab.limits().syncMillis());
     }
 
     private long lackingBytes(LearnerLink link, LearnerState.Synchronizing sync) {
-        return history.appliedBytes() - Math.min(Objects.requireNonNull(sync.pass).appliedBytes(), sync.appliedBytesBefore + link.feed.sentBytes());
+        return history.appliedBytes()
+                - Math.min(
+                        Objects.requireNonNull(sync.pass).appliedBytes(),
+                        sync.appliedBytesBefore + link.feed.sentBytes());
     }
 
     /** Disconnects the learners whose snapshots keep too much overwritten data in memory. Called after each commit. */
@@ -92,8 +107,10 @@ learner.isBehind = millis > 0;
             for (LearnerLink link : links.copy()) {
                 FrozenTree snapshot = link.feed.snapshot();
                 if (snapshot != null && history.buffers().isExceededBy(snapshot)) {
-                    links.dropAsSlow(link, "its snapshot retains " + Sizes.memory(snapshot.retainedBytes())
-                            + " of overwritten data, more than -Xmx allows here");
+                    links.dropAsSlow(
+                            link,
+                            "its snapshot retains " + Sizes.memory(snapshot.retainedBytes())
+                                    + " of overwritten data, more than -Xmx allows here");
                 }
             }
         }
@@ -103,7 +120,10 @@ learner.isBehind = millis > 0;
     void reportSlowCommit(Supplier<String> awaited) {
         long millis = zab.now().millisSince(oldest(mark -> mark.logged.isAfter(history.lastCommitted())).nanos);
         if (millis > 0 && history.pendingCount() > 0) {
-            zab.report(Overload.COMMIT_DELAYED, 0, () -> "Writes have waited at least " + millis + " ms for " + awaited.get() + ".");
+            zab.report(
+                    Overload.COMMIT_DELAYED,
+                    0,
+                    () -> "Writes have waited at least " + millis + " ms for " + awaited.get() + ".");
         }
     }
 
@@ -115,6 +135,4 @@ learner.isBehind = millis > 0;
     private boolean isNeeded(LearnerLink link) {
         return zab.verifier().isVoter(link.sid) && !link.isObserver && !links.isQuorumWith(other -> other.link != link);
     }
-
-
 }

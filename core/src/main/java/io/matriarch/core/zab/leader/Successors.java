@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Determines which learners could replace an established leader, and which would switch to that successor without an election. */
 record Successors(Membership membership, LearnerLinks links) {
     /** Orders learners by whether they keep up, by leadership preference, and by server id. The best is the maximum. */
-    static final Comparator<ActiveLearner> BEST = Comparator.<ActiveLearner, Boolean>comparing(learner -> !learner.isBehind).thenComparingInt(
-                    learner -> learner.link.standing().rank())
+    static final Comparator<ActiveLearner> BEST = Comparator.<ActiveLearner, Boolean>comparing(
+                    learner -> !learner.isBehind)
+            .thenComparingInt(learner -> learner.link.standing().rank())
             .thenComparing(learner -> learner.link.sid);
 
     /** The learners that are eligible to lead, restricted to {@code wanted} unless it is null. */

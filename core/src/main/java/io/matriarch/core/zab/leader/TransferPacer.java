@@ -1,10 +1,11 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.wire.Zxid;
 import io.matriarch.core.zab.role.ZabContext;
-import org.jspecify.annotations.Nullable;
-import java.util.Deque;
+import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lets client writes go before synchronizations if both compete for the leader's link, CPU or disk (ZAB-R36). It times one commit at a
  * time. While commits take twice as long as usual, the pause between two parts of a transfer doubles, and otherwise it shrinks.

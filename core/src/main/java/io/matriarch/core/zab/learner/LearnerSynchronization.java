@@ -1,7 +1,7 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.core.database.Overload;
 import io.matriarch.core.database.MemoryLimits;
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
@@ -256,7 +256,8 @@ final class LearnerSynchronization {
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
             case PacketType.NEWLEADER -> newLeader(packet);
-case PacketType.TREELIMIT -> reportTooSmall(TreeLimit.decode(packet.data()).limitBytes());
+            case PacketType.TREELIMIT ->
+                reportTooSmall(TreeLimit.decode(packet.data()).limitBytes());
             default -> {} // Compat: other packets, notably PING, are ignored here (ZAB-3)
         }
         if (phase == Phase.SYNCHRONIZATION && !exit.isDue() && !buffer.compact()) {
@@ -266,8 +267,11 @@ case PacketType.TREELIMIT -> reportTooSmall(TreeLimit.decode(packet.data()).limi
     }
 
     private void reportTooSmall(long treeBytes) {
-        zab.report(Overload.LEARNER_TOO_SMALL, zab.self().value(),
-                () -> MemoryLimits.describeTooSmall("this server", treeBytes, history.memory().ledger().treeLimitBytes()));
+        zab.report(
+                Overload.LEARNER_TOO_SMALL,
+                zab.self().value(),
+                () -> MemoryLimits.describeTooSmall(
+                        "this server", treeBytes, history.memory().ledger().treeLimitBytes()));
     }
 
     private void newLeader(QuorumPacket packet) {

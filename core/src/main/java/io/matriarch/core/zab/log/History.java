@@ -1,7 +1,5 @@
 package io.matriarch.core.zab.log;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.ReplicationMemory;
@@ -20,8 +18,10 @@ import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +138,6 @@ public final class History {
     public ReplicationMemory buffers() {
         return database.replication();
     }
-
 
     public EnsembleIdentity identity() {
         return identity;

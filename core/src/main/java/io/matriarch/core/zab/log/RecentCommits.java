@@ -1,13 +1,13 @@
 package io.matriarch.core.zab.log;
 
-import java.util.function.Predicate;
-import java.util.Objects;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +72,6 @@ public final class RecentCommits {
         pins++;
     }
 
-
     /** Takes over the pins of the window that this one replaces. */
     RecentCommits withPinsOf(RecentCommits replaced) {
         pins = replaced.pins;
@@ -131,7 +130,7 @@ public final class RecentCommits {
         long limitBytes = limit.bytes(pins > 0);
         while (isOverfull(limitBytes)) {
             LogEntry oldest = get(first);
-entries.set(first++, null);
+            entries.set(first++, null);
             sizeBytes -= oldest.payload().length();
             heapBytes -= heapBytesOf(oldest);
             removed = oldest.zxid();

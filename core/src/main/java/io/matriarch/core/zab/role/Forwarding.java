@@ -148,7 +148,6 @@ public final class Forwarding implements Upstream {
         packets.send(leader, request);
     }
 
-
     /** Forwards an observer's sync unchanged. {@code answer} receives the leader's SYNC. */
     public void relaySync(QuorumPacket request, Consumer<QuorumPacket> answer) {
         syncs.addLast(answer);

@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.role;
 
-import io.matriarch.wire.text.Sizes;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
@@ -13,6 +12,7 @@ import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.text.Sizes;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,8 @@ public final class Snapshots {
             }
             out.trace(new TraceEvent.Warning(
                     TraceEvent.Topic.STORAGE,
-                    "Abandoning the snapshot at " + current.zxid + ": it retains " + (current.view.retainedBytes() >> 10)
+                    "Abandoning the snapshot at " + current.zxid + ": it retains "
+                            + (current.view.retainedBytes() >> 10)
                             + " KB of overwritten data. Check the disk, or raise -Xmx."));
             isWanted |= current.isRequested;
         }
@@ -104,12 +105,20 @@ public final class Snapshots {
     }
 
     private boolean isBehind(Running current) {
-        boolean isBehind = clock.now().millisSince(current.progressNanos) <= STALL_MILLIS && history.buffers().isBehind(current.view);
+        boolean isBehind = clock.now().millisSince(current.progressNanos) <= STALL_MILLIS
+                && history.buffers().isBehind(current.view);
         if (isBehind && !current.wasBehind) {
             current.wasBehind = true;
-            history.memory().overload().add(Overload.SNAPSHOT_BEHIND, 0, clock.now().wallMillis(), out,
-                    () -> "Transactions on this server wait for its snapshot at " + current.zxid + ", which retains "
-                            + Sizes.memory(current.view.retainedBytes()) + " of overwritten data. Check the disk, or raise -Xmx.");
+            history.memory()
+                    .overload()
+                    .add(
+                            Overload.SNAPSHOT_BEHIND,
+                            0,
+                            clock.now().wallMillis(),
+                            out,
+                            () -> "Transactions on this server wait for its snapshot at " + current.zxid
+                                    + ", which retains " + Sizes.memory(current.view.retainedBytes())
+                                    + " of overwritten data. Check the disk, or raise -Xmx.");
         }
         return isBehind;
     }

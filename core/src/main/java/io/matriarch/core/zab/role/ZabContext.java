@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.role;
 
-import java.util.function.Supplier;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
@@ -15,6 +14,7 @@ import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.ServerId;
+import java.util.function.Supplier;
 
 /**
  * The components that live as long as the peer and are shared by its successive roles.

@@ -40,7 +40,10 @@ class RequestDeadlineTest {
         assertThat(writer.isClosed).isTrue();
         assertThat(host.server.tree.hasSession(writer.client.sessionId)).isTrue();
         assertThat(host.ledger.overload().count(Overload.DEADLINE_EXCEEDED)).isOne();
-        assertThat(host.warnings).singleElement().asString().contains(Long.toHexString(writer.client.sessionId), "a commit");
+        assertThat(host.warnings)
+                .singleElement()
+                .asString()
+                .contains(Long.toHexString(writer.client.sessionId), "a commit");
     }
 
     @Test
@@ -62,11 +65,15 @@ class RequestDeadlineTest {
         host.commits = false;
         host.run(TIMEOUT / 2 - 1_000);
         assertThat(waiting.isWaiting).isTrue();
-        assertThat(host.warnings).singleElement().asString().contains(Long.toHexString(waiting.client.sessionId), "memory");
+        assertThat(host.warnings)
+                .singleElement()
+                .asString()
+                .contains(Long.toHexString(waiting.client.sessionId), "memory");
 
         host.server.clientService.drainActivity();
         host.run(3_000);
-        assertThat(host.server.clientService.drainActivity()).anyMatch(activity -> activity.sessionId() == waiting.client.sessionId);
+        assertThat(host.server.clientService.drainActivity())
+                .anyMatch(activity -> activity.sessionId() == waiting.client.sessionId);
 
         host.server.settle();
         host.run(TIMEOUT / 2 - 1_000);

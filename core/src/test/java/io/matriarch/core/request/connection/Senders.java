@@ -128,7 +128,9 @@ final class Senders {
         while (seenEffects < server.effects.size()) {
             Effect effect = server.effects.get(seenEffects++);
             if (effect instanceof Effect.AdmitRequest admit) {
-                assertThat(senders.get(admit.link()).isWaiting).as("admitted once").isTrue();
+                assertThat(senders.get(admit.link()).isWaiting)
+                        .as("admitted once")
+                        .isTrue();
                 senders.get(admit.link()).isWaiting = false;
             } else if (effect instanceof Effect.SendReply send) {
                 senders.get(send.link()).answered++;

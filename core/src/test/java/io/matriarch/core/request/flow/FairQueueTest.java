@@ -54,7 +54,9 @@ class FairQueueTest {
     @ValueSource(ints = {2, 3, 10, 30})
     void connectionsThatAlwaysWaitGetSimilarShares(int connections) {
         Random random = new Random(connections);
-        long[] weights = random.ints(connections, 0, 7).mapToLong(shift -> 1_000L << shift).toArray();
+        long[] weights = random.ints(connections, 0, 7)
+                .mapToLong(shift -> 1_000L << shift)
+                .toArray();
         long[] received = new long[connections];
         for (int i = 0; i < connections; i++) {
             queue.add(i, weights[i]);
@@ -66,6 +68,7 @@ class FairQueueTest {
         }
 
         long mean = LongStream.of(received).sum() / connections;
-        assertThat(LongStream.of(received)).allSatisfy(share -> assertThat(share).isBetween(mean / 2, mean * 2));
+        assertThat(LongStream.of(received))
+                .allSatisfy(share -> assertThat(share).isBetween(mean / 2, mean * 2));
     }
 }

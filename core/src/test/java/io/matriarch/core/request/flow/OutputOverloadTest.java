@@ -217,7 +217,6 @@ class OutputOverloadTest {
                 .containsExactly(false, true);
     }
 
-
     @Test
     void acceptedWatchesSurviveAGrowingTreeAndANewcomer() {
         TestClient cache = server.connected();

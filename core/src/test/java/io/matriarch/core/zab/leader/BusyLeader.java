@@ -49,17 +49,21 @@ final class BusyLeader {
         }
     }
 
-    final PeerFixture server = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 5)));
+    final PeerFixture server =
+            new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 5)));
     final ScriptedLearner healthy;
     private int cxid;
 
     BusyLeader(int syncLimit) {
-        this(syncLimit, ReplicationConfig.DEFAULT.withWindow(RECENT_COMMITS, 0.33).withPieceBytes(2_000));
+        this(
+                syncLimit,
+                ReplicationConfig.DEFAULT.withWindow(RECENT_COMMITS, 0.33).withPieceBytes(2_000));
     }
 
     BusyLeader(int syncLimit, ReplicationConfig replication) {
         Configuration all = PeerFixture.configuration(3, 4);
-        PeerConfig config = new PeerConfig(new ServerId(3), all, all, Limits.ofTicks(PeerFixture.TICK, 1_000, syncLimit))
+        PeerConfig config = new PeerConfig(
+                        new ServerId(3), all, all, Limits.ofTicks(PeerFixture.TICK, 1_000, syncLimit))
                 .reconfig(new ReconfigRules(true, false, 2))
                 .replication(replication)
                 .replicationBytes(3 * WINDOW_BYTES);
@@ -75,7 +79,9 @@ final class BusyLeader {
         if (kind.isMatriarch()) {
             learner.ofOursThatSlowsDown();
         }
-        return (kind.isFollower() ? learner : learner.ofObservers()).followerInfo(2).ackEpoch(-1, position);
+        return (kind.isFollower() ? learner : learner.ofObservers())
+                .followerInfo(2)
+                .ackEpoch(-1, position);
     }
 
     ScriptedLearner join(Kind kind) {
@@ -127,6 +133,8 @@ final class BusyLeader {
     }
 
     List<String> warnings() {
-        return server.traced(TraceEvent.Warning.class).stream().map(TraceEvent.Warning::text).toList();
+        return server.traced(TraceEvent.Warning.class).stream()
+                .map(TraceEvent.Warning::text)
+                .toList();
     }
 }

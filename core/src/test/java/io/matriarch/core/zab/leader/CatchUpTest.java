@@ -41,10 +41,18 @@ class CatchUpTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FOLLOWER, 12, 0.33, SNAP", "OBSERVER, 12, 0.33, SNAP", "FOLLOWER, 8, 0.33, DIFF", "BACKUP, 12, 0.33, DIFF", "FOLLOWER, 12, 0, DIFF"})
-    void r38_aSnapshotReplacesALongerDiff_fromMemoryOrFromTheLog(Kind kind, int writes, double sizeFactor, String plan) {
+    @CsvSource({
+        "FOLLOWER, 12, 0.33, SNAP",
+        "OBSERVER, 12, 0.33, SNAP",
+        "FOLLOWER, 8, 0.33, DIFF",
+        "BACKUP, 12, 0.33, DIFF",
+        "FOLLOWER, 12, 0, DIFF"
+    })
+    void r38_aSnapshotReplacesALongerDiff_fromMemoryOrFromTheLog(
+            Kind kind, int writes, double sizeFactor, String plan) {
         for (int recentCommits : new int[] {1, 100}) {
-            BusyLeader leader = new BusyLeader(PeerFixture.SYNC_LIMIT, ReplicationConfig.DEFAULT.withWindow(recentCommits, sizeFactor));
+            BusyLeader leader = new BusyLeader(
+                    PeerFixture.SYNC_LIMIT, ReplicationConfig.DEFAULT.withWindow(recentCommits, sizeFactor));
             leader.server.peer().buffers().fixAt(0);
             leader.write(writes, 500_000);
 

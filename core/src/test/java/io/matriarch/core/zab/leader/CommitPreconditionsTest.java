@@ -33,7 +33,13 @@ class CommitPreconditionsTest {
             zab.gate(),
             zab.out(),
             new LearnerLinks(
-                    zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), new Leader(zab, false)),
+                    zab.membership(),
+                    zab.limits(),
+                    zab.clock(),
+                    zab.packets(),
+                    zab.history(),
+                    zab.out(),
+                    new Leader(zab, false)),
             new CommitTracker.Listener() {
                 @Override
                 public void committing(Proposal proposal) {}

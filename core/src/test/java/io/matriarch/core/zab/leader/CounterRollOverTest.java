@@ -31,7 +31,13 @@ class CounterRollOverTest {
         ZabContext zab = ZabFixture.zab(effects::add, NOW);
         zab.history().takeSnapshot(NOW, new DataTree(), start);
         LearnerLinks links = new LearnerLinks(
-                zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), new Leader(zab, false));
+                zab.membership(),
+                zab.limits(),
+                zab.clock(),
+                zab.packets(),
+                zab.history(),
+                zab.out(),
+                new Leader(zab, false));
         return new Proposer(
                 new TxnPreparation(zab.history().tree(), false),
                 zab.history(),

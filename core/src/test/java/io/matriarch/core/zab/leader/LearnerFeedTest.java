@@ -86,7 +86,8 @@ class LearnerFeedTest {
                 case PacketType.NEWLEADER -> hasNewLeader = true;
                 case PacketType.UPTODATE -> isUpToDate = true;
                 case PacketType.PROPOSAL -> log(packet);
-                case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> commit(zxid, packet.type() != PacketType.COMMIT);
+                case PacketType.COMMIT, PacketType.COMMITANDACTIVATE ->
+                    commit(zxid, packet.type() != PacketType.COMMIT);
                 case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> {
                     log(packet);
                     commit(zxid, packet.type() != PacketType.INFORM);
@@ -98,7 +99,9 @@ class LearnerFeedTest {
 
         void log(QuorumPacket packet) {
             assertThat(packet.type() == PacketType.PROPOSAL).isEqualTo(kind.isFollower() || !isUpToDate);
-            assertThat(hasNewLeader && !isUpToDate && !kind.isMatriarch()).as("ZAB-R6").isFalse();
+            assertThat(hasNewLeader && !isUpToDate && !kind.isMatriarch())
+                    .as("ZAB-R6")
+                    .isFalse();
             logged = after(logged);
             assertThat(new Zxid(packet.zxid())).isEqualTo(logged);
             if (packet.type() != PacketType.INFORMANDACTIVATE) {
@@ -149,9 +152,10 @@ class LearnerFeedTest {
         }
 
         void reconfigure() {
-            leader.propose(reconfigurations.size() % 2 == 0
-                    ? new Request.Reconfig("server.9=h:17:18:observer;0.0.0.0:2009", null, null, -1)
-                    : new Request.Reconfig(null, "9", null, -1));
+            leader.propose(
+                    reconfigurations.size() % 2 == 0
+                            ? new Request.Reconfig("server.9=h:17:18:observer;0.0.0.0:2009", null, null, -1)
+                            : new Request.Reconfig(null, "9", null, -1));
             leader.commit();
             reconfigurations.add(leader.committed());
         }
@@ -162,14 +166,16 @@ class LearnerFeedTest {
     }
 
     static Stream<Arguments> runs() {
-        return Stream.of(Kind.values()).flatMap(kind -> IntStream.range(0, 12).mapToObj(seed -> Arguments.of(kind, seed)));
+        return Stream.of(Kind.values())
+                .flatMap(kind -> IntStream.range(0, 12).mapToObj(seed -> Arguments.of(kind, seed)));
     }
 
     private Receiver runRandomly(Kind kind, int seed) {
         Random random = new Random(seed * 7_919L + kind.name().hashCode());
         leader.write(random.nextInt(20), MAX_DATA_BYTES);
         server.holdLogReads();
-        Receiver receiver = new Receiver(kind, List.of(Zxid.NONE, z(1, 2), leader.committed()).get(seed % 3));
+        Receiver receiver = new Receiver(
+                kind, List.of(Zxid.NONE, z(1, 2), leader.committed()).get(seed % 3));
         boolean isStalled = random.nextBoolean();
         for (int step = 0; step < 400; step++) {
             receiver.check();
@@ -230,7 +236,9 @@ class LearnerFeedTest {
         leader.write(BusyLeader.RECENT_COMMITS + 1, 0);
         learner.readsAll();
         server.forget().learner(7).followerInfo(2).ackEpoch(-1, position);
-        assertThat(server.effects(Effect.ReadLog.class)).as("reads of commits that nothing pins").hasSize(1);
+        assertThat(server.effects(Effect.ReadLog.class))
+                .as("reads of commits that nothing pins")
+                .hasSize(1);
     }
 
     @Test
@@ -246,8 +254,10 @@ class LearnerFeedTest {
     @Test
     void aFastHeartbeatOvertakesTheTransactionsThatWait() {
         PeerFixture beating = PeerFixture.withHistory(3, 3).with(new HeartbeatConfig(10, 80));
-        ScriptedLearner slow = beating.elected().learner(2).ofOursWithHeartbeats().synchronizes(1, 1, z(1, 2));
-        slow.sends(PacketType.SLOWDOWN, new Zxid(1), null).forwards(BusyLeader.SESSION, 0, new Request.CreateSession(1000));
+        ScriptedLearner slow =
+                beating.elected().learner(2).ofOursWithHeartbeats().synchronizes(1, 1, z(1, 2));
+        slow.sends(PacketType.SLOWDOWN, new Zxid(1), null)
+                .forwards(BusyLeader.SESSION, 0, new Request.CreateSession(1000));
 
         beating.forget().afterMillis(30);
 
@@ -261,6 +271,8 @@ class LearnerFeedTest {
         leader.pass(100 * PeerFixture.TICK, slow);
 
         List<QuorumPacket> all = leader.healthy.packets(PacketType.PING);
-        assertThat(slow.readsAll().packets(PacketType.PING)).hasSizeLessThan(all.size() / 2).endsWith(all.get(all.size() - 1));
+        assertThat(slow.readsAll().packets(PacketType.PING))
+                .hasSizeLessThan(all.size() / 2)
+                .endsWith(all.get(all.size() - 1));
     }
 }

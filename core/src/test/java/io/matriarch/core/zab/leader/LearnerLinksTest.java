@@ -109,6 +109,8 @@ class LearnerLinksTest {
             fast.forwards(7, counter, ScriptedClient.create("/a", 0))
                     .ack(server.status().lastLogged());
         }
-        assertThat(slow.ackNewLeader().readsAll().packets(PacketType.PROPOSAL)).doesNotHaveDuplicates().hasSize(500);
+        assertThat(slow.ackNewLeader().readsAll().packets(PacketType.PROPOSAL))
+                .doesNotHaveDuplicates()
+                .hasSize(500);
     }
 }

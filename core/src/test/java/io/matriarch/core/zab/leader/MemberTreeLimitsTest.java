@@ -30,7 +30,10 @@ class MemberTreeLimitsTest {
 
     private ScriptedLearner connectSmall(long sid) {
         ScriptedLearner learner = leader.server.learner(sid).ofOursThatLimitsTree();
-        return (sid == 4 ? learner.ofObservers() : learner).followerInfo(2).reportsTreeLimit(SMALL).ackEpoch(-1, z(2, 1));
+        return (sid == 4 ? learner.ofObservers() : learner)
+                .followerInfo(2)
+                .reportsTreeLimit(SMALL)
+                .ackEpoch(-1, z(2, 1));
     }
 
     @ParameterizedTest
@@ -38,7 +41,9 @@ class MemberTreeLimitsTest {
     void r39_theLimitIsTheHighestThatTheLeaderAndAConnectedQuorumHold(int voters) {
         long ownBytes = 900_000;
         Random random = new Random(voters);
-        PeerFixture server = PeerFixture.withHistory(voters, voters).with(new MemoryBudget(1L << 30, ownBytes)).elected();
+        PeerFixture server = PeerFixture.withHistory(voters, voters)
+                .with(new MemoryBudget(1L << 30, ownBytes))
+                .elected();
         List<ScriptedLearner> followers = new ArrayList<>();
         for (int sid = 1; sid < voters; sid++) {
             followers.add(server.learner(sid).ofOursThatLimitsTree().followerInfo(1));
@@ -91,7 +96,9 @@ class MemberTreeLimitsTest {
         small.followerInfo(2).reportsTreeLimit(SMALL).ackEpoch(2, z(2, 1));
 
         leader.server.afterMillis(PeerFixture.TICK);
-        small.ackNewLeader().forwards(BusyLeader.SESSION + 1, 0, new Request.CreateSession(1000)).ack(z(3, 1));
+        small.ackNewLeader()
+                .forwards(BusyLeader.SESSION + 1, 0, new Request.CreateSession(1000))
+                .ack(z(3, 1));
 
         assertThat(small.got()).contains("UPTODATE").endsWith("COMMIT (3,1)");
         assertThat(leader.server.peer().inspection().memory().treeLimitBytes()).isEqualTo(SMALL);
@@ -114,7 +121,10 @@ class MemberTreeLimitsTest {
 
         small.step(new Event.PacketReceived(upstream.link(), new TreeLimit(new ServerId(3), 200 << 10).packet()));
 
-        assertThat(small.traced(TraceEvent.Warning.class)).singleElement().asString().contains("200 KB", "-Xmx");
+        assertThat(small.traced(TraceEvent.Warning.class))
+                .singleElement()
+                .asString()
+                .contains("200 KB", "-Xmx");
         upstream.diff(z(1, 2)).newLeader(2).upToDate();
         assertThat(small.status().isServing()).isTrue();
     }

@@ -34,7 +34,8 @@ class SnapshotBehindTest {
 
     private static void finishSnapshot(PeerFixture server) {
         for (int i = 0; i < server.effects(Effect.WriteSnapshot.class).size(); i++) {
-            server.step(new Event.SnapshotPieceWritten(server.effects(Effect.WriteSnapshot.class).get(i).snapshotId()));
+            server.step(new Event.SnapshotPieceWritten(
+                    server.effects(Effect.WriteSnapshot.class).get(i).snapshotId()));
         }
     }
 
@@ -65,7 +66,8 @@ class SnapshotBehindTest {
     void r36_aFollowerPausesItsFeedUntilItsSnapshotAdvances() {
         PeerFixture follower = PeerFixture.withHistory(1, 3);
         follower.peer().buffers().fixAt(3 * BusyLeader.WINDOW_BYTES);
-        Bytes info = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, ScriptedLearner.OURS | Capabilities.SLOWS_DOWN).encode();
+        Bytes info =
+                new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, ScriptedLearner.OURS | Capabilities.SLOWS_DOWN).encode();
         ScriptedLeader leader = follower.turnsTo(3).accepts().sends(PacketType.LEADERINFO, z(2, 0), info);
         leader.diff(z(1, 2)).newLeader(2).upToDate().sendsCommitted(List.of(overwrite(1)));
         startSnapshot(follower);

@@ -69,9 +69,8 @@ final class CoreLoop implements EventQueue {
     private boolean isStopped;
     private boolean isHolding;
     private long lastLink;
-/** The credit for requests at the end of the last batch, less what was delivered since. */
-private long requestCreditBytes;
-
+    /** The credit for requests at the end of the last batch, less what was delivered since. */
+    private long requestCreditBytes;
 
     private long steppedNanos;
 
@@ -284,8 +283,8 @@ private long requestCreditBytes;
             event = events.poll();
         }
         requestCreditBytes = stepped.requestCreditBytes();
-if (!isStopped) {
-arm(stepped.deadlineNanos());
+        if (!isStopped) {
+            arm(stepped.deadlineNanos());
         }
         notifyIfServing();
     }

@@ -124,8 +124,6 @@ final class EffectHandler implements Effect.Handler {
         }
     }
 
-
-
     @Override
     public void on(Effect.JudgeProof effect) {
         if (links.get(effect.link()) instanceof ClientLink client) {

@@ -23,7 +23,9 @@ final class Bandwidth {
 
     /** Returns how much a sender should reserve at a time. */
     synchronized int chunkBytes() {
-        return bytesPerSecond == 0 ? MAX_CHUNK_BYTES : (int) Math.min(MAX_CHUNK_BYTES, 1 + bytesPerSecond / CHUNKS_PER_SECOND);
+        return bytesPerSecond == 0
+                ? MAX_CHUNK_BYTES
+                : (int) Math.min(MAX_CHUNK_BYTES, 1 + bytesPerSecond / CHUNKS_PER_SECOND);
     }
 
     /** Queues the bytes, and returns the time at which they have crossed the link. */

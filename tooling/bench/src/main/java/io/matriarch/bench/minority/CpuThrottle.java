@@ -37,11 +37,13 @@ final class CpuThrottle {
 
     private void throttle(long pid) {
         // A new process for each signal would take CPU time from the healthy servers.
-        try (ChildProcess shell = ProcessCommand.shell("while read -r name; do kill -s $name " + pid + "; done").start()) {
+        try (ChildProcess shell = ProcessCommand.shell("while read -r name; do kill -s $name " + pid + "; done")
+                .start()) {
             while (isLimited) {
                 shell.input().append("STOP\n").flush();
                 LockSupport.parkNanos(STOPPED_NANOS);
-                if (Files.readString(Path.of("/proc", Long.toString(pid), "status")).contains("State:\tT")) {
+                if (Files.readString(Path.of("/proc", Long.toString(pid), "status"))
+                        .contains("State:\tT")) {
                     stoppedNanos.addAndGet(STOPPED_NANOS);
                 }
                 shell.input().append("CONT\n").flush();

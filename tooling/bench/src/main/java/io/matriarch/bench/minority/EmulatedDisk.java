@@ -20,8 +20,10 @@ final class EmulatedDisk {
 
     EmulatedDisk(Path program, Path directory, Duration latency) throws IOException {
         Path file = directory.resolve("fsync-control").toAbsolutePath();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            control = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2L * Long.BYTES).order(ByteOrder.nativeOrder());
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            control = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2L * Long.BYTES)
+                    .order(ByteOrder.nativeOrder());
         }
         wrapper = List.of(program.toString(), "@" + file);
         setLatency(latency);

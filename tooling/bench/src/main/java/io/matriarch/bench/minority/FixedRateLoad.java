@@ -58,7 +58,8 @@ final class FixedRateLoad implements AutoCloseable {
         return Bytes.wrap(data);
     }
 
-    private void startClient(WriterSession setup, String path, int firstServer, WriteSchedule schedule, Bytes data) throws IOException {
+    private void startClient(WriterSession setup, String path, int firstServer, WriteSchedule schedule, Bytes data)
+            throws IOException {
         setup.create(path, Bytes.EMPTY);
         Thread thread = new Thread(() -> runClient(path, firstServer, schedule, data), "minority-client");
         thread.setDaemon(true);
@@ -126,14 +127,18 @@ final class FixedRateLoad implements AutoCloseable {
 
     /** Returns the zxid of the last acknowledged write. */
     long lastZxid() {
-        return acknowledged.values().stream().mapToLong(WriterSession.Revision::zxid).max().orElse(0);
+        return acknowledged.values().stream()
+                .mapToLong(WriterSession.Revision::zxid)
+                .max()
+                .orElse(0);
     }
 
     /** Returns whether a client has noticed a lost write, or one of these servers lacks an acknowledged write. */
     boolean hasLostWrite(List<InetSocketAddress> checked) throws IOException {
         for (InetSocketAddress server : checked) {
             try (WriterSession session = new WriterSession(server)) {
-                for (Map.Entry<String, WriterSession.Revision> write : Map.copyOf(acknowledged).entrySet()) {
+                for (Map.Entry<String, WriterSession.Revision> write :
+                        Map.copyOf(acknowledged).entrySet()) {
                     if (!session.read(write.getKey()).includes(write.getValue())) {
                         return true;
                     }

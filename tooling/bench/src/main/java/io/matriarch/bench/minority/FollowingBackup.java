@@ -34,7 +34,8 @@ final class FollowingBackup implements MemberProcess {
 
     @Override
     public void start(List<String> wrapper) {
-        process = ProcessCommand.of(options.launcher().orElseGet(Installation::launcher).toString())
+        process = ProcessCommand.of(
+                        options.launcher().orElseGet(Installation::launcher).toString())
                 .arguments("backup", "--follow", "--config", config.toString(), "--to", data.toString())
                 .wrappedIn(wrapper)
                 .withJavaHome()

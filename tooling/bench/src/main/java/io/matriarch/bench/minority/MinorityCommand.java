@@ -43,18 +43,29 @@ public final class MinorityCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--only", paramLabel = "CASE", split = ",",
+    @Option(
+            names = "--only",
+            paramLabel = "CASE",
+            split = ",",
             description = "Run only these cases: leader-link, necessary, or MEMBER-FAULT with follower, observer or"
                     + " backup and network, disk, cpu or sync. One word, such as disk, selects all that match.")
     private List<String> only = new ArrayList<>();
 
-    @Option(names = "--servers", paramLabel = "N", split = ",", defaultValue = "3,5", description = "Numbers of voters: 3, 5 or 7 (default 3,5).")
+    @Option(
+            names = "--servers",
+            paramLabel = "N",
+            split = ",",
+            defaultValue = "3,5",
+            description = "Numbers of voters: 3, 5 or 7 (default 3,5).")
     private List<Integer> sizes = new ArrayList<>();
 
     @Option(names = "--flavor", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
     private @Nullable Flavor flavor;
 
-    @Option(names = "--base", paramLabel = "COMMIT", description = "Also measure this commit of Matriarch, or a directory with a checkout.")
+    @Option(
+            names = "--base",
+            paramLabel = "COMMIT",
+            description = "Also measure this commit of Matriarch, or a directory with a checkout.")
     private @Nullable String base;
 
     @Option(names = "--rate", paramLabel = "N", description = "Writes per second (default 30).")
@@ -63,7 +74,10 @@ public final class MinorityCommand implements Callable<Integer> {
     @Option(names = "--size", paramLabel = "BYTES", description = "Size of each write (default 100000).")
     private int writeBytes = 100_000;
 
-    @Option(names = "--probe-rate", paramLabel = "N", description = "Additional empty writes per second, as samples for the p99 (default 130).")
+    @Option(
+            names = "--probe-rate",
+            paramLabel = "N",
+            description = "Additional empty writes per second, as samples for the p99 (default 130).")
     private int probesPerSecond = 130;
 
     @Option(names = "--tree", paramLabel = "MB", description = "Data that an empty member must fetch (default 30).")
@@ -72,23 +86,35 @@ public final class MinorityCommand implements Callable<Integer> {
     @Option(names = "--heap", paramLabel = "MB", description = "Heap size of each member (default 256).")
     private int heapMegabytes = 256;
 
-    @Option(names = "--duration", paramLabel = "TIME", converter = TimeSpan.OrSeconds.class,
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
             description = "Length of each fault and each baseline (default 7s). Network faults last twice as long.")
     private long durationMillis = 7000;
 
-    @Option(names = "--warm-up", paramLabel = "TIME", converter = TimeSpan.OrSeconds.class,
+    @Option(
+            names = "--warm-up",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrSeconds.class,
             description = "Warm-up of each ensemble (default 8s).")
     private long warmUpMillis = 8000;
 
-    @Option(names = "--tick", paramLabel = "TIME", converter = TimeSpan.OrMillis.class,
+    @Option(
+            names = "--tick",
+            paramLabel = "TIME",
+            converter = TimeSpan.OrMillis.class,
             description = "The tickTime (default 1s, so that a fault outlasts the syncLimit of 5 ticks).")
     private long tickMillis = 1000;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Runs of each case, each with its own row (default 1).")
     private int rounds = 1;
 
-    @Option(names = "--data-dir", paramLabel = "DIR",
-            description = "Directory for the members' data and logs, which are then kept. Default: a temporary directory.")
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description =
+                    "Directory for the members' data and logs, which are then kept. Default: a temporary directory.")
     private @Nullable Path dataDirectory;
 
     private boolean hasFailed;
@@ -143,7 +169,8 @@ public final class MinorityCommand implements Callable<Integer> {
                 .withSetting("initLimit", "20")
                 .withSetting("maxSessionTimeout", Integer.toString(WriterSession.TIMEOUT_MILLIS))
                 .withApacheLogLevel("WARN");
-        Consumer<String> progress = step -> report("  " + contender + ", case " + (cases().size() - remaining.size() + 1) + " of " + cases().size() + ": " + step);
+        Consumer<String> progress = step -> report("  " + contender + ", case "
+                + (cases().size() - remaining.size() + 1) + " of " + cases().size() + ": " + step);
         progress.accept("starting the servers");
         try (ThrottledEnsemble ensemble = new ThrottledEnsemble(options)) {
             ensemble.start(fixedFsync);
@@ -177,12 +204,19 @@ public final class MinorityCommand implements Callable<Integer> {
     }
 
     private List<MinorityCase> cases() {
-        return MinorityCase.ALL.stream().filter(each -> only.isEmpty() || only.stream().anyMatch(each::matches)).toList();
+        return MinorityCase.ALL.stream()
+                .filter(each -> only.isEmpty() || only.stream().anyMatch(each::matches))
+                .toList();
     }
 
     private MinoritySettings settings() {
-        return new MinoritySettings(writesPerSecond, writeBytes, probesPerSecond, treeMegabytes * 1_000_000L,
-                Duration.ofMillis(durationMillis), Duration.ofMillis(warmUpMillis));
+        return new MinoritySettings(
+                writesPerSecond,
+                writeBytes,
+                probesPerSecond,
+                treeMegabytes * 1_000_000L,
+                Duration.ofMillis(durationMillis),
+                Duration.ofMillis(warmUpMillis));
     }
 
     /** Returns one group for each size. */
@@ -213,7 +247,8 @@ public final class MinorityCommand implements Callable<Integer> {
     }
 
     private void validate() {
-        String labels = String.join(", ", MinorityCase.ALL.stream().map(MinorityCase::label).toList());
+        String labels = String.join(
+                ", ", MinorityCase.ALL.stream().map(MinorityCase::label).toList());
         for (String name : only) {
             require(MinorityCase.ALL.stream().anyMatch(each -> each.matches(name)), "--only", name, "one of " + labels);
         }
@@ -222,8 +257,16 @@ public final class MinorityCommand implements Callable<Integer> {
         require(probesPerSecond >= 1 && probesPerSecond <= 10_000, "--probe-rate", probesPerSecond, "1 to 10000");
         require(writeBytes >= 0 && writeBytes <= 1_000_000, "--size", writeBytes, "0 to 1000000");
         require(heapMegabytes >= 64, "--heap", heapMegabytes, "at least 64");
-        require(treeMegabytes >= 1 && treeMegabytes <= heapMegabytes / 2, "--tree", treeMegabytes, "1 to half of --heap");
-        require(durationMillis >= 1000 && durationMillis <= HOUR_MILLIS, "--duration", durationMillis + "ms", "1s to 1h");
+        require(
+                treeMegabytes >= 1 && treeMegabytes <= heapMegabytes / 2,
+                "--tree",
+                treeMegabytes,
+                "1 to half of --heap");
+        require(
+                durationMillis >= 1000 && durationMillis <= HOUR_MILLIS,
+                "--duration",
+                durationMillis + "ms",
+                "1s to 1h");
         require(warmUpMillis >= 0 && warmUpMillis <= HOUR_MILLIS, "--warm-up", warmUpMillis + "ms", "0s to 1h");
         require(tickMillis >= 100 && tickMillis <= 10_000, "--tick", tickMillis + "ms", "100ms to 10s");
         require(rounds >= 1, "--rounds", rounds, "at least 1");
@@ -231,7 +274,8 @@ public final class MinorityCommand implements Callable<Integer> {
 
     private void require(boolean condition, String option, Object value, String expected) {
         if (!condition) {
-            throw new ParameterException(spec.commandLine(), "Invalid value '" + value + "' for " + option + ": expected " + expected);
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid value '" + value + "' for " + option + ": expected " + expected);
         }
     }
 

@@ -9,7 +9,13 @@ import java.util.Optional;
  * @param rejoin the time from the end of the fault until the members had the writes acknowledged until then; empty on timeout
  * @param failure the reason why the case failed, whatever its rate and latency
  */
-record MinorityResult(MinorityCase of, PhaseResult healthy, PhaseResult faulty, double busyShare, Optional<Duration> rejoin, Optional<String> failure) {
+record MinorityResult(
+        MinorityCase of,
+        PhaseResult healthy,
+        PhaseResult faulty,
+        double busyShare,
+        Optional<Duration> rejoin,
+        Optional<String> failure) {
     private static final double MIN_RATE_RATIO = 0.9;
     private static final double MAX_P99_RATIO = 2;
 

@@ -94,7 +94,9 @@ final class MinorityRun {
         if (kind == MinorityCase.Kind.LEADER_LINK) {
             // The limit adds latency even without a transfer, so it is part of this baseline.
             victims().forEach(ThrottledMember::kill);
-            ensemble.leaderLink().limit(settings.leaderBytesPerSecond(ensemble.healthyFollowers().size()));
+            ensemble.leaderLink()
+                    .limit(settings.leaderBytesPerSecond(
+                            ensemble.healthyFollowers().size()));
             return measureBaseline();
         }
         PhaseResult baseline = baselines.get(target);
@@ -109,8 +111,8 @@ final class MinorityRun {
         progress.accept("baseline");
         PhaseResult baseline = load.measure(settings.duration());
         if (baseline.writesPerSecond() < settings.writesPerSecond() / 2.0) {
-            throw new IOException("the healthy ensemble acknowledged only " + Table.decimal(baseline.writesPerSecond(), 1)
-                    + " writes per second: lower --rate or --size");
+            throw new IOException("the healthy ensemble acknowledged only "
+                    + Table.decimal(baseline.writesPerSecond(), 1) + " writes per second: lower --rate or --size");
         }
         return baseline;
     }
@@ -119,7 +121,8 @@ final class MinorityRun {
         switch (kind) {
             case NETWORK -> limitLinks(settings.slowBytesPerSecond());
             case DISK -> victims().forEach(victim -> victim.disk().setLatency(MinoritySettings.SLOW_FSYNC));
-            case CPU -> victims().forEach(victim -> victim.cpu().limit(victim.process().pid()));
+            case CPU ->
+                victims().forEach(victim -> victim.cpu().limit(victim.process().pid()));
             case SYNC -> {
                 limitLinks(settings.syncBytesPerSecond());
                 replaceDisks();
@@ -192,7 +195,8 @@ final class MinorityRun {
         victims().forEach(victim -> victim.link().breakConnections());
         ensemble.heal();
         ensemble.healthyFollowers().forEach(ThrottledMember::start);
-        return awaitCurrent(Stream.concat(victims().stream(), ensemble.healthyFollowers().stream()).toList());
+        return awaitCurrent(Stream.concat(victims().stream(), ensemble.healthyFollowers().stream())
+                .toList());
     }
 
     /** Returns the time until the members have all writes that are acknowledged now, or empty on timeout. */
@@ -200,7 +204,8 @@ final class MinorityRun {
         long startNanos = System.nanoTime();
         long zxid = load.lastZxid();
         // A later zxid shows that the member is also still connected.
-        boolean isCurrent = Await.isTrueWithin(TIMEOUT, POLL_INTERVAL, () -> members.stream().allMatch(member -> member.process().lastZxid() > zxid));
+        boolean isCurrent = Await.isTrueWithin(TIMEOUT, POLL_INTERVAL, () -> members.stream()
+                .allMatch(member -> member.process().lastZxid() > zxid));
         return isCurrent ? Optional.of(Duration.ofNanos(System.nanoTime() - startNanos)) : Optional.empty();
     }
 }

@@ -51,7 +51,11 @@ final class ThrottledEnsemble implements AutoCloseable {
 
     private void add(MemberProcess process, int sid, Path directory, Path fixedFsync) throws IOException {
         MemberLink link = new MemberLink(leaderLink);
-        members.add(new ThrottledMember(process, link, new EmulatedDisk(fixedFsync, directory, MinoritySettings.HEALTHY_FSYNC), new CpuThrottle()));
+        members.add(new ThrottledMember(
+                process,
+                link,
+                new EmulatedDisk(fixedFsync, directory, MinoritySettings.HEALTHY_FSYNC),
+                new CpuThrottle()));
         Path config = directory.resolve("zoo.cfg");
         Files.writeString(config, link.reroute(Files.readString(config), sid));
     }
@@ -86,7 +90,10 @@ final class ThrottledEnsemble implements AutoCloseable {
 
     /** Returns the client addresses of the voters that are never slow. */
     List<InetSocketAddress> healthyAddresses() {
-        return voters.stream().skip(minoritySize()).map(ServerProcess::clientAddress).toList();
+        return voters.stream()
+                .skip(minoritySize())
+                .map(ServerProcess::clientAddress)
+                .toList();
     }
 
     List<InetSocketAddress> runningAddresses() {

@@ -48,7 +48,9 @@ public final class Programs {
             return process;
         } catch (IOException e) {
             throw new IOException(
-                    "cannot run " + command.get(0) + "; this benchmark requires Linux with cc, and --rtt also ip, unshare and nsenter", e);
+                    "cannot run " + command.get(0)
+                            + "; this benchmark requires Linux with cc, and --rtt also ip, unshare and nsenter",
+                    e);
         }
     }
 

@@ -41,8 +41,9 @@ final class EmulatedHosts implements AutoCloseable {
         fsyncWrapper = fsyncMillis == 0
                 ? List.of()
                 : List.of(Programs.compileFixedFsync(directory).toString(), Long.toString(micros(fsyncMillis)));
-        delayLine = Programs.start(
-                List.of(Programs.compile(EmulatedHosts.class, "delay-line", directory).toString(), Integer.toString(topology.servers())));
+        delayLine = Programs.start(List.of(
+                Programs.compile(EmulatedHosts.class, "delay-line", directory).toString(),
+                Integer.toString(topology.servers())));
         responses = delayLine.inputReader(StandardCharsets.UTF_8);
         commands = delayLine.outputWriter(StandardCharsets.UTF_8);
         try {

@@ -19,7 +19,8 @@ class MinorityResultTest {
         "NECESSARY, 0, 2000, 1000, , missed: no writes",
         "NECESSARY, 5, 2000, 1000, write lost, failed: write lost"
     })
-    void verdict_comparesWithTheBaseline(MinorityCase.Kind kind, double rate, double p99, int samples, String failure, String verdict) {
+    void verdict_comparesWithTheBaseline(
+            MinorityCase.Kind kind, double rate, double p99, int samples, String failure, String verdict) {
         MinorityResult result = new MinorityResult(
                 new MinorityCase(MinorityCase.Target.FOLLOWER, kind),
                 new PhaseResult(30, 10, 10, 1000),

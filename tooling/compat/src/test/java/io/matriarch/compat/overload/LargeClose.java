@@ -53,9 +53,8 @@ record LargeClose(int znodes, long blockedMillis, @Nullable SeedResult control) 
     }
 
     private @Nullable LargeClose completedControl() {
-        LargeClose other = control == null || !control.describe(Outcome.Status.FAILED).isEmpty()
-                ? null
-                : control.largeClose();
+        LargeClose other =
+                control == null || !control.describe(Outcome.Status.FAILED).isEmpty() ? null : control.largeClose();
         return other != null && other.znodes == znodes ? other : null;
     }
 }

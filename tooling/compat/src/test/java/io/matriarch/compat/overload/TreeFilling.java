@@ -52,7 +52,8 @@ record TreeFilling(int megabytes, Shape shape, int sizeBytes, int znodes, int ba
 
     /** Returns a filling of exactly {@code count} znodes of this shape. The room that remains is too small for ballast. */
     TreeFilling withZnodes(int count) {
-        return new TreeFilling(1 + count * (sizeBytes + OVERHEAD_BYTES) / 1_000_000, shape, sizeBytes, count, 1_000_000);
+        return new TreeFilling(
+                1 + count * (sizeBytes + OVERHEAD_BYTES) / 1_000_000, shape, sizeBytes, count, 1_000_000);
     }
 
     void fill(ClientGroup group) throws IOException {
