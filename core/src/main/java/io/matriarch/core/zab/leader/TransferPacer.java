@@ -24,6 +24,7 @@ final class TransferPacer {
 
     private long proposedNanos;
     private long usualNanos;
+    private long latestNanos;
     private long pauseNanos;
     private long resumeNanos;
 
@@ -36,14 +37,27 @@ final class TransferPacer {
     void linkWritable(LearnerLink link) {
         long halfTickNanos = zab.limits().tickMillis() * 500_000L;
         boolean hasWrites = zab.now().nanos() - proposedNanos < halfTickNanos;
-        if (link.isActive() || pauseNanos == 0 || !hasWrites) {
-            link.feed.linkWritable();
-            return;
-        }
-        if (paused.isEmpty()) {
+        if (!link.isActive() && hasWrites && paused.isEmpty()) {
+            adjustPause(halfTickNanos);
             resumeNanos = zab.now().nanos() + Math.min(pauseNanos, halfTickNanos);
         }
-        paused.add(link);
+        if (link.isActive() || !hasWrites || pauseNanos == 0) {
+            link.feed.linkWritable();
+        } else {
+            paused.add(link);
+        }
+    }
+
+    private void adjustPause(long limitNanos) {
+        long nanos = Math.max(latestNanos, timed == null ? 0 : zab.now().nanos() - proposedNanos);
+        long longestNanos = Math.min(limitNanos, MAX_PAUSE_COMMITS * nanos);
+        if (nanos <= 2 * usualNanos) {
+            pauseNanos = pauseNanos > usualNanos / (SMOOTHING * SMOOTHING) ? pauseNanos * (SMOOTHING - 1) / SMOOTHING : 0;
+        } else if (pauseNanos < longestNanos) {
+            pauseNanos = Math.min(longestNanos, Math.max(2 * pauseNanos, nanos / SMOOTHING));
+        } else {
+            usualNanos += usualNanos / SMOOTHING;
+        }
     }
 
     /** Called at the end of each step. */
@@ -63,13 +77,15 @@ final class TransferPacer {
 
     private void committedIn(long nanos) {
         boolean hasTransfer = links.active().size() < links.all().size();
-        if (!hasTransfer || pauseNanos >= MAX_PAUSE_COMMITS * nanos / 2) {
+        latestNanos = nanos;
+        if (usualNanos == 0) {
+            usualNanos = nanos;
+        } else if (!hasTransfer) {
             usualNanos += (nanos - usualNanos) / SMOOTHING;
         }
-        if (hasTransfer && nanos > 2 * usualNanos) {
-            pauseNanos = Math.min(MAX_PAUSE_COMMITS * nanos, Math.max(2 * pauseNanos, nanos / SMOOTHING));
-        } else {
-            pauseNanos = hasTransfer && pauseNanos > usualNanos / SMOOTHING ? pauseNanos - pauseNanos / SMOOTHING : 0;
+        if (!hasTransfer) {
+            // A transfer starts slowly, because no pause can take back what the socket has buffered.
+            pauseNanos = MAX_PAUSE_COMMITS * usualNanos;
         }
     }
 

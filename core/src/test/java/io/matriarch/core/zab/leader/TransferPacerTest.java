@@ -18,7 +18,7 @@ class TransferPacerTest {
     private final ScriptedLearner joining;
 
     TransferPacerTest() {
-        leader.write(40, 3_000);
+        leader.write(600, 3_000);
         commitIn(USUAL_MILLIS, 40);
         joining = leader.connect(Kind.FOLLOWER, z(2, 1));
     }
@@ -44,24 +44,29 @@ class TransferPacerTest {
 
     @Test
     void r36_thePauseGrowsWhileCommitsAreSlow_andEndsWhenTheyRecover() {
-        commitIn(USUAL_MILLIS + 1, 10);
-        assertThat(pauseMillis(joining)).isZero();
+        assertThat(pauseMillis(joining)).as("a transfer starts slowly").isPositive();
+assertThat(pauseAfter(50, USUAL_MILLIS + 1)).isZero();
 
-        commitIn(SLOW_MILLIS, 1);
-        int first = pauseMillis(joining);
-        assertThat(first).isPositive();
-        commitIn(SLOW_MILLIS, 5);
-        assertThat(pauseMillis(joining)).isGreaterThan(first).isLessThanOrEqualTo(4 * SLOW_MILLIS);
+int first = pauseAfter(1, SLOW_MILLIS);
+assertThat(first).isPositive();
+assertThat(pauseAfter(5, SLOW_MILLIS)).isGreaterThan(first).isLessThanOrEqualTo(4 * SLOW_MILLIS);
 
-        commitIn(USUAL_MILLIS, 60);
-        assertThat(pauseMillis(joining)).isZero();
-    }
+assertThat(pauseAfter(60, USUAL_MILLIS)).isZero();
+}
+
+/** Transfers windows with one commit before each, and returns the last pause. */
+private int pauseAfter(int windows, int commitMillis) {
+int millis = 0;
+for (int i = 0; i < windows; i++) {
+commitIn(commitMillis, 1);
+millis = pauseMillis(joining);
+}
+return millis;
+}
 
     @Test
     void r36_pausesThatDoNotHelpEnd() {
-        commitIn(SLOW_MILLIS, 80);
-
-        assertThat(pauseMillis(joining)).isZero();
+        assertThat(pauseAfter(80, SLOW_MILLIS)).isZero();
     }
 
     @Test
