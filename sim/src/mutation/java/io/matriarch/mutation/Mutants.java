@@ -26,11 +26,11 @@ import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.gregor.GregorMutater;
 import org.pitest.mutationtest.engine.gregor.config.Mutator;
 
-/** Generates the mutants of elections, Zab, the roles and storage recovery, with PIT's default mutators and filters. */
+/** Generates the mutants of elections, Zab, the roles, request processing and storage recovery, with PIT's default mutators and filters. */
 final class Mutants {
     private static final Path CLASSES = Path.of("classes");
     private static final Path SOURCES = Path.of("src/main/java");
-    private static final Pattern TARGETS = Pattern.compile("io/matriarch/(core/(election|zab|peer)/.*|storage/("
+    private static final Pattern TARGETS = Pattern.compile("io/matriarch/(core/(election|zab|peer|request)/.*|storage/("
             + "ContiguityMarker|DurableMarks|EmptyDatabase|EnsembleIdFile|EpochFile|HistoryArchiver|LogHole|LogReader|LogRepair"
             + "|LogReplay|NewDataDirectory|PendingChange|RecordRemnant|Recovery|RepairSource|SingleByteCorruption|SnapshotReader"
             + "|Truncation)(\\$.*)?)");

@@ -73,13 +73,7 @@ public final class AccessRules {
     /** Checks the write that became the transaction {@code zxid}. */
     void checkWrite(Operation operation, Reply reply, long zxid) {
         Request request = operation.request();
-        int err = reply.body() instanceof Response.MultiResults multi
-                ? multi.results().stream()
-                        .mapToInt(OpResult::err)
-                        .filter(code -> code != ErrorCode.OK)
-                        .findFirst()
-                        .orElse(ErrorCode.OK)
-                : reply.err();
+        int err = errorOf(reply);
         if ((err == ErrorCode.BAD_ARGUMENTS && request.encode().length() + GROWTH_BYTES > maxTxnBytes)
                 || (err == ErrorCode.SESSION_EXPIRED && history.isClosing(operation.sessionId()))) {
             return;
@@ -101,6 +95,17 @@ public final class AccessRules {
                                 + state.access());
             });
         }
+    }
+
+    /** Returns the error of a reply, or of the part at which its multi failed. */
+    static int errorOf(Reply reply) {
+        return reply.body() instanceof Response.MultiResults multi
+                ? multi.results().stream()
+                        .mapToInt(OpResult::err)
+                        .filter(code -> code != ErrorCode.OK)
+                        .findFirst()
+                        .orElse(ErrorCode.OK)
+                : reply.err();
     }
 
     private static void requireOutcome(Operation operation, Reply reply, int err, int expected) {

@@ -134,6 +134,15 @@ public final class ClientChecks {
         }
     }
 
+    public LimitRules limits() {
+        return rules.limits();
+    }
+
+    /** Returns whether this is a global session that has not been closed. */
+    public boolean isOpen(long sessionId) {
+        return history.tree().openSessions().contains(sessionId);
+    }
+
     public long acknowledgedWrites() {
         return acknowledgedWrites;
     }

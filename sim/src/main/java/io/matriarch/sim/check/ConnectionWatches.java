@@ -7,6 +7,7 @@ import io.matriarch.sim.history.WatchedReads;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.WatchEvent;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +174,19 @@ public final class ConnectionWatches {
                 operation.request(),
                 reply,
                 (path, isOfChildren) -> armed.put(new Watch(path, isOfChildren), reply.zxid()));
+    }
+
+    /** Describes the events up to {@code zxid} that are outstanding. No request may be in flight. */
+    public List<String> outstanding(long zxid) {
+        List<String> events = new ArrayList<>();
+        persistent.outstanding(zxid).forEach(change -> events.add(change.toString()));
+        armed.forEach((watch, since) -> {
+            NodeHistory.Change change = firstChange(watch, since);
+            if (change != null && change.zxid() <= zxid && !reclaiming.contains(watch)) {
+                events.add(change + " of " + watch);
+            }
+        });
+        return events;
     }
 
     /** A restored exists watch does not fire if the znode was created and deleted again in the meantime (CLIENT-13.7). */

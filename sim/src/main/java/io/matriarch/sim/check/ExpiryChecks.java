@@ -23,6 +23,8 @@ public final class ExpiryChecks {
 
     private final int sid;
     private final Map<Long, Integer> timeouts;
+    private final Set<Long> evicted;
+    private final Map<LinkId, Long> sessions = new HashMap<>();
     private final Map<Long, Long> touchedNanos = new HashMap<>();
     private final Set<LinkId> hungUp = new HashSet<>();
 
@@ -31,8 +33,9 @@ public final class ExpiryChecks {
 
     private long leadingSinceNanos;
 
-    /** {@code timeouts} maps sessions to their timeouts and is shared by all servers of a run. */
-    public ExpiryChecks(int sid, Map<Long, Integer> timeouts) {
+    /** {@code timeouts} maps sessions to their timeouts and is shared by all servers of a run, like {@code evicted}. */
+    public ExpiryChecks(int sid, Map<Long, Integer> timeouts, Set<Long> evicted) {
+        this.evicted = evicted;
         this.sid = sid;
         this.timeouts = timeouts;
     }
@@ -67,6 +70,15 @@ public final class ExpiryChecks {
         hungUp.add(link);
     }
 
+    void connected(LinkId link, long sessionId) {
+        sessions.put(link, sessionId);
+    }
+
+    /** Records an eviction, after which the server may close the session. That transaction looks like an expiry. */
+    void evicted(LinkId link) {
+        evicted.add(sessions.getOrDefault(link, 0L));
+    }
+
     /** Returns whether the leader still reads from this connection. */
     public boolean isHeard(LinkId link) {
         return !hungUp.contains(link);
@@ -83,7 +95,9 @@ public final class ExpiryChecks {
             long silentMillis = silentMillis(header.clientId(), localNanos);
             int timeoutMillis = timeouts.getOrDefault(header.clientId(), 0);
             require(
-                    silentMillis >= timeoutMillis || reportedLate.contains(header.clientId()),
+                    silentMillis >= timeoutMillis
+                            || reportedLate.contains(header.clientId())
+                            || evicted.contains(header.clientId()),
                     Invariant.SESSION_EXPIRY,
                     () -> "server " + sid + " expires session " + Hex.of(header.clientId()) + " " + silentMillis
                             + " ms after its last activity; its timeout is " + timeoutMillis + " ms");

@@ -101,6 +101,19 @@ public final class PersistentWatches {
         }
     }
 
+    /** Returns whether the server is known to have one of these watches. */
+    public boolean isWatching() {
+        return !isRestoring && !(persistent.isEmpty() && recursive.isEmpty());
+    }
+
+    /** Returns the changes up to {@code zxid} whose events are outstanding. No request may be in flight. */
+    List<Change> outstanding(long zxid) {
+        collectUpTo(zxid);
+        return due.stream()
+                .filter(change -> change.zxid <= zxid && !isRestoring && isReadable(change, confirmed))
+                .toList();
+    }
+
     private void requireOutcome(Operation operation, Reply reply, int expected) {
         require(
                 reply.err() == expected,

@@ -53,6 +53,8 @@ final class ReferenceTree {
         this.hasLocalSessions = hasLocalSessions;
         NodeState root = new NodeState(true, Bytes.EMPTY, 0, 0, 0, 0, 0, 1, 0, 0, 0, NodeState.Access.OPEN);
         history(ROOT).set(0, root);
+        history(LimitRules.QUOTAS)
+                .set(0, new NodeState(true, Bytes.EMPTY, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeState.Access.OPEN));
     }
 
     NodeHistory node(String path) {
@@ -94,7 +96,7 @@ final class ReferenceTree {
     Map<String, NodeState> present() {
         TreeMap<String, NodeState> present = new TreeMap<>();
         nodes.forEach((path, history) -> {
-            if (history.now().exists()) {
+            if (history.now().exists() && !path.equals(LimitRules.QUOTAS)) {
                 present.put(path, history.now());
             }
         });

@@ -34,6 +34,7 @@ final class ReplyRules {
     private final int maxTxnBytes;
     private final KeeperRules keeper;
     private final AccessRules access;
+    private final LimitRules limits;
     private boolean mayLackKeeper;
 
     /**
@@ -49,6 +50,11 @@ final class ReplyRules {
         this.maxTxnBytes = maxTxnBytes;
         this.keeper = new KeeperRules(history, maxTxnBytes);
         this.access = new AccessRules(history, maxTxnBytes);
+        this.limits = new LimitRules(history);
+    }
+
+    LimitRules limits() {
+        return limits;
     }
 
     /** Allows Keeper's writes to be rejected, because a ZooKeeper server may lead. */
@@ -193,6 +199,9 @@ final class ReplyRules {
                 Invariant.LINEARIZABLE_WRITES,
                 () -> operation + " became " + Zxids.show(zxid) + " though " + Zxids.show(operation.floor())
                         + " was delivered before it was sent");
+        if (limits.explains(operation, reply, zxid)) {
+            return;
+        }
         if (isOfKeeper) {
             keeper.checkWrite(operation, reply, zxid, !mayUpgrade && isLocal(operation.sessionId()));
             return;

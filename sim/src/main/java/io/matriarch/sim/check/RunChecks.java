@@ -3,8 +3,10 @@ package io.matriarch.sim.check;
 import io.matriarch.core.session.SessionRules;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The state that all checks of one run share: the history, and one {@link ServerChecks} per server. */
 public final class RunChecks {
@@ -21,6 +23,7 @@ public final class RunChecks {
     private final StaleLeaderChecks staleLeaders;
     private final Map<Long, Integer> leaderOfEpoch = new HashMap<>();
     private final Map<Long, Integer> timeouts = new HashMap<>();
+    private final Set<Long> evicted = new HashSet<>();
     private final Map<Long, Integer> homes = new HashMap<>();
 
     /**
@@ -86,7 +89,7 @@ public final class RunChecks {
                 files,
                 new WireChecks(sid, log, files, epochs, quorums, leaderOfEpoch),
                 new VoteChecks(sid, quorums, log, files, candidacies),
-                new ExpiryChecks(sid, timeouts),
+                new ExpiryChecks(sid, timeouts, evicted),
                 new LocalSessionChecks(sid, sessionRules, history, homes),
                 new ReadOnlyChecks(sid, sessionRules.hasReadOnly()),
                 staleLeaders,

@@ -328,6 +328,7 @@ public final class ServerChecks {
                 && send.response().timeoutMillis() > 0) {
             welcomed(send.response().sessionId());
             ConnectResponse response = send.response();
+            expiry.connected(send.link(), response.sessionId());
             local.welcomed(
                     send.link(), response.sessionId(), response.timeoutMillis(), response.readOnly(), localNanos);
         } else if (effect instanceof Effect.SendReply && isClientSpeaking && isLeading) {
@@ -340,6 +341,9 @@ public final class ServerChecks {
         } else if (effect instanceof Effect.CloseLink close) {
             local.closed(close.link());
             expiry.hungUp(close.link());
+            if (close.discardsOutput()) {
+                expiry.evicted(close.link());
+            }
         } else if (effect instanceof Effect.Trace trace) {
             traced(trace.event(), localNanos);
         }

@@ -6,6 +6,7 @@ import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.sim.check.ClientChecks;
 import io.matriarch.sim.check.ConnectionWatches;
 import io.matriarch.sim.check.Operation;
+import io.matriarch.sim.net.SendBuffer;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
@@ -42,6 +43,7 @@ public final class SimClient {
     public static final int FIRST = 1001;
 
     private static final long MILLI = 1_000_000;
+    private static final int MAX_BULK_IN_FLIGHT = 12;
     private static final Bytes NO_PASSWORD = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
 
     /** The servers that a client can connect to. */
@@ -60,6 +62,9 @@ public final class SimClient {
         @Nullable
         Stream stream;
 
+        @Nullable
+        SendBuffer output;
+
         List<Id> identities = List.of();
         boolean isEstablished;
         /** Whether the server is read-only. Its session and watches are valid only on this connection. */
@@ -74,6 +79,7 @@ public final class SimClient {
                 return null;
             }
             stream = up;
+            output = new SendBuffer(up, 0);
             lastHeardNanos = heap.nowNanos();
             boolean isNew = sessionId == 0;
             up.send(
@@ -102,7 +108,7 @@ public final class SimClient {
 
         @Override
         public void received(Object message) {
-            if (connection != this) {
+            if (connection != this || message instanceof SendBuffer.Part) {
                 return;
             }
             lastHeardNanos = heap.nowNanos();
@@ -115,7 +121,7 @@ public final class SimClient {
 
         void send(int xid, Request request) {
             lastSentNanos = heap.nowNanos();
-            requireNonNull(stream).send(0, new ClientRequest(xid, request.opcode(), request.encode()).encode());
+            requireNonNull(output).send(new ClientRequest(xid, request.opcode(), request.encode()).encode());
         }
 
         void close() {
@@ -156,10 +162,16 @@ public final class SimClient {
     /** The server to which the client connects next, or 0 for a random one. */
     private int nextSid;
 
+    private int preferredSid;
     private int failedSid;
 
     private long readsUntilNanos;
     private boolean readsWithSyncs;
+    /** Replaces the other workloads; null for an ordinary client. */
+    private @Nullable BulkWorkload bulk;
+
+    private boolean isCleaningUp;
+    private boolean hasLeft;
 
     /** Creates a client with random behavior. {@code node} is its id in the network. */
     public SimClient(
@@ -211,6 +223,49 @@ public final class SimClient {
         think();
     }
 
+    /** Connects as a client that sends only in a {@link #burst}, and that waits for responses without a timeout until {@link #cleanUp}. */
+    public void start(BulkWorkload requests) {
+        bulk = requests;
+        reconnectAfter(random.between(0, 50 * MILLI));
+        tick();
+    }
+
+    /** Deletes the znodes of the bulk workload, now and on each further connection. */
+    public void cleanUp() {
+        isCleaningUp = true;
+        Connection on = connection;
+        if (on != null && on.isEstablished) {
+            openBulk(on);
+        }
+    }
+
+    private void openBulk(Connection on) {
+        if (bulk != null) {
+            (isCleaningUp ? bulk.cleanUp() : bulk.opening()).forEach(request -> send(on, request, null));
+        }
+    }
+
+    /** Disconnects for the rest of the run. */
+    public void leave() {
+        hasLeft = true;
+        disconnect();
+    }
+
+    /** Returns the session if {@code stream} is this client's connection and certainly has a persistent watch; otherwise 0. */
+    public long sessionWatchingOn(Stream stream) {
+        Connection on = connection;
+        boolean isWatching = on != null
+                && on.stream == stream
+                && on.watches.persistent().isWatching()
+                && on.unanswered.stream().noneMatch(operation -> operation.request() instanceof Request.RemoveWatches);
+        return isWatching ? sessionId : 0;
+    }
+
+    /** Describes the events up to {@code zxid} that an idle client has not received. */
+    public List<String> outstandingEvents(long zxid) {
+        return isIdle() ? requireNonNull(connection).watches.outstanding(zxid) : List.of();
+    }
+
     /** Stops sending requests, except for pings. */
     public void quiesce() {
         isActive = false;
@@ -240,6 +295,11 @@ public final class SimClient {
         }
     }
 
+    /** Connects to server {@code sid} from now on, unless it has just failed. */
+    public void prefer(int sid) {
+        preferredSid = sid;
+    }
+
     /** Sends no writes for the given time. */
     public void onlyRead(long nanos, boolean hasSyncs) {
         readsUntilNanos = heap.nowNanos() + nanos;
@@ -263,8 +323,8 @@ public final class SimClient {
 
     private void reconnectAfter(long nanos) {
         heap.after(nanos, () -> {
-            if (connection == null && !isSilent) {
-                int drawn = 1 + random.below(servers.count());
+            if (connection == null && !isSilent && !hasLeft) {
+                int drawn = preferredSid > 0 && failedSid == 0 ? preferredSid : 1 + random.below(servers.count());
                 // Like ZooKeeper's client, do not try a server again directly after it has granted no session.
                 int sid = nextSid > 0 ? nextSid : drawn == failedSid ? drawn % servers.count() + 1 : drawn;
                 nextSid = 0;
@@ -347,6 +407,7 @@ public final class SimClient {
             on.watches.claim(old, lastZxidSeen);
             send(on, again, null);
         }
+        openBulk(on);
         fill();
     }
 
@@ -375,7 +436,8 @@ public final class SimClient {
     private void tick() {
         Connection on = connection;
         long now = heap.nowNanos();
-        if (on != null && now - on.lastHeardNanos > timeoutMillis * MILLI * 2 / 3) {
+        boolean hasTimeout = bulk == null || isCleaningUp || (on != null && !on.isEstablished);
+        if (on != null && hasTimeout && now - on.lastHeardNanos > timeoutMillis * MILLI * 2 / 3) {
             disconnect();
         } else if (on != null && on.isEstablished && now - on.lastSentNanos > timeoutMillis * MILLI / 4) {
             on.send(Reply.XID_PING, new Request.Ping());
@@ -391,7 +453,7 @@ public final class SimClient {
     }
 
     private void fill() {
-        Connection on = connection;
+        Connection on = bulk == null ? connection : null;
         while (isActive && on != null && on.isEstablished && on.unanswered.size() < habits.pipelineDepth()) {
             sendNext(on);
             if (random.hits(0.7)) {
@@ -409,6 +471,9 @@ public final class SimClient {
 
     /** ZooKeeper servers accept simulated clients only in read-only mode, and do not know Keeper's operations. */
     private List<Request> nextRequests(Connection on) {
+        if (bulk != null) {
+            return on.unanswered.size() < MAX_BULK_IN_FLIGHT ? List.of(bulk.next()) : List.of();
+        }
         if (heap.nowNanos() < readsUntilNanos) {
             return workload.nextRead(readsWithSyncs);
         }
@@ -486,6 +551,9 @@ public final class SimClient {
             versions.put(set.path(), found.stat().version());
         } else if (request instanceof Request.Create create && reply.err() == ErrorCode.OK) {
             versions.put(create.path(), 0);
+            if (bulk != null) {
+                bulk.created();
+            }
             isGlobal |= create.opcode() == OpCode.CREATE && (create.flags() & 1) != 0;
         }
     }

@@ -75,6 +75,19 @@ public final class Stream {
         return sides[side].node;
     }
 
+    VirtualNetwork network() {
+        return network;
+    }
+
+    boolean isOpen(int side) {
+        return sides[side].isOpen;
+    }
+
+    boolean isFull(int side) {
+        StreamEnd end = sides[side].end;
+        return end != null && sides[side].isOpen && end.isFull();
+    }
+
     /** Returns whether both sides are closed. */
     boolean isOver() {
         return !sides[0].isOpen && !sides[1].isOpen;

@@ -7,4 +7,9 @@ public interface StreamEnd {
 
     /** Called when the other side closed or crashed, or the network broke the stream. No further messages arrive. */
     void closed(String reason);
+
+    /** Returns whether this end has stopped reading, so that the other side's {@link SendBuffer} does not drain. */
+    default boolean isFull() {
+        return false;
+    }
 }

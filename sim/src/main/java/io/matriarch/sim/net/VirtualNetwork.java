@@ -48,6 +48,7 @@ public final class VirtualNetwork {
     private final Topology topology;
     private final NetworkConditions conditions;
     private final RandomSource randomSource;
+    private final Bandwidth bandwidth = new Bandwidth();
     private final Set<Stream> streams = new LinkedHashSet<>();
     /** The probability that a stalled stream breaks when its partition heals. */
     private final double breakOnHeal;
@@ -59,6 +60,10 @@ public final class VirtualNetwork {
         this.randomSource = random;
         this.breakOnHeal = random.below(4) / 4.0;
         topology.onHeal(this::healed);
+    }
+
+    public Bandwidth bandwidth() {
+        return bandwidth;
     }
 
     EventHeap heap() {

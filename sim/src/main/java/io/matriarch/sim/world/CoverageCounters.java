@@ -49,11 +49,24 @@ public final class CoverageCounters {
     /** The checks of the liveness bound, and the outages that it timed. */
     public static final String LIVENESS = "liveness";
 
+    /** The runs that reached each cause of overload, and each kind of eviction. */
+    public static final String OVERLOAD = "overloaded runs";
+
+    /** Servers that stayed slow, by role and resource, and what followed. */
+    public static final String SLOW_MEMBERS = "slow members";
+
     private final SortedMap<String, SortedMap<String, Long>> groups = new TreeMap<>();
 
     /** Increments a counter. */
     public void count(String group, String name) {
         add(group, name, 1);
+    }
+
+    /** Counts a situation at most once in a run. */
+    void mark(String group, String name) {
+        if (of(group, name) == 0) {
+            count(group, name);
+        }
     }
 
     /** Counts a fault that has taken effect. */

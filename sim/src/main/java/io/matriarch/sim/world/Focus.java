@@ -28,6 +28,7 @@ import static io.matriarch.sim.world.Fault.SLOW_DISK;
 import static io.matriarch.sim.world.Fault.STRAY_TAIL;
 
 import io.matriarch.sim.world.WorldParts.Bias;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * The theme of a focused run: one kind of ensemble and a few faults, which are repeated whenever the ensemble has recovered. A defect that
  * needs a rare sequence of events is found much sooner in such a run than among all faults.
  *
- * <p>The seed selects the focus in rotation, so any range of seeds has the same share of each. Every fourth seed has no focus, and draws
+ * <p>The seed selects the focus in rotation, so any range of seeds has the same share of each. Every eighth seed has no focus, and draws
  * from all ensembles and faults.
  */
 public enum Focus {
@@ -86,9 +87,24 @@ public enum Focus {
     /** Crashes of the leader under the default timeouts, where the liveness bound is tight. */
     FAILOVERS(Bias.FAILOVERS),
     /** The same with lasting slowness, mostly of handshakes. */
-    SLOW_FAILOVERS(Bias.FAILOVERS);
+    SLOW_FAILOVERS(Bias.FAILOVERS),
+    /** A tree that fills unequal heaps, while servers restart. */
+    FULL_TREE(Bias.STATIC, KILL, LAGGARD),
+    /** Slow and stalled clients that compete for the memory of one server. */
+    SLOW_CLIENTS(Bias.STATIC),
+    /** Followers and observers that stay slow, and then heal. */
+    SLOW_MINORITY(Bias.STATIC),
+    /** A slow follower that becomes necessary for the quorum. */
+    SLOW_QUORUM(Bias.STATIC);
 
-    private static final int UNFOCUSED_EVERY = 4;
+    /** The number of consecutive seeds that have each focus once. */
+    private static final int ROTATION = 32;
+
+    private static final List<Focus> OF_OVERLOAD = List.of(FULL_TREE, SLOW_CLIENTS, SLOW_MINORITY, SLOW_QUORUM);
+
+    /** These take turns to combine their faults with small heaps: the first half in one rotation, and the second in the next. */
+    private static final List<Focus> SOMETIMES_SMALL =
+            List.of(LAGGARDS, SESSIONS, MEMBERSHIP, DEPOSED_LEADERS, TRANSFERS, READ_ONLY, STRAY_TAILS, LOST_DISKS);
 
     private final Bias bias;
 
@@ -102,9 +118,23 @@ public enum Focus {
 
     /** Returns the focus of this seed's run, or null if it has none. */
     public static @Nullable Focus of(long seed) {
-        int place = Math.floorMod(seed, UNFOCUSED_EVERY);
-        long turn = Math.floorDiv(seed, UNFOCUSED_EVERY) * (UNFOCUSED_EVERY - 1) + place - 1;
-        return place == 0 ? null : values()[Math.floorMod(turn, values().length)];
+        int place = Math.floorMod(seed, ROTATION);
+        if (place % 4 != 0) {
+            return values()[place - place / 4 - 1];
+        }
+        return place % 8 == 0 ? null : OF_OVERLOAD.get(place / 8);
+    }
+
+    /** Returns whether the servers of this seed's run have small heaps, which is true for a quarter of the seeds. */
+    public static boolean hasSmallHeaps(long seed) {
+        Focus focus = of(seed);
+        int half = SOMETIMES_SMALL.size() / 2;
+        int first = Math.floorMod(Math.floorDiv(seed, ROTATION), 2) * half;
+        return focus != null && (focus.isOfOverload() || SOMETIMES_SMALL.subList(first, first + half).contains(focus));
+    }
+
+    boolean isOfOverload() {
+        return OF_OVERLOAD.contains(this);
     }
 
     /** Returns null if the caller has chosen the faults or the kind of ensemble. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.sim.net.SendBuffer;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
@@ -23,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The quorum and client connections of one process. Maps the core's links to the network's streams. */
 final class HostLinks {
     private static final int SNAPSHOT_LENGTH_LIMIT = QuorumPacket.DEFAULT_LENGTH_LIMIT;
     private static final long BEHIND_NANOS = 100_000_000;
+    private static final long RETRY_NANOS = 5_000_000;
 
     /** One link of this process. */
     private final class Link implements StreamEnd {
@@ -36,11 +39,10 @@ final class HostLinks {
         final Stream stream;
         final int side;
         final boolean isClient;
-        final ArrayDeque<Bytes> held = new ArrayDeque<>();
+        final SendBuffer output;
+        final RequestReader requests;
         /** Messages from the leader that this learner has not read yet. */
         final ArrayDeque<Object> unread = new ArrayDeque<>();
-
-        boolean isPaused;
 
         @Nullable
         SnapshotDecoder snapshot;
@@ -54,6 +56,8 @@ final class HostLinks {
             this.stream = stream;
             this.side = side;
             this.isClient = isClient;
+            this.output = new SendBuffer(stream, side);
+            this.requests = new RequestReader(process, id);
         }
 
         @Override
@@ -62,32 +66,36 @@ final class HostLinks {
                 return;
             }
             if (isClient) {
-                held.addLast((Bytes) message);
-                drain();
+                requests.received(message);
             } else if (!unread.isEmpty() || isBehind()) {
                 unread.addLast(message);
                 if (unread.size() == 1) {
-                    process.after(BEHIND_NANOS, this::readOn);
+                    process.after(RETRY_NANOS, this::readOn);
                 }
             } else {
                 read(message);
             }
         }
 
-        /** Returns whether the server has stopped reading from its leader because of a log backlog, which a hanging disk causes here. */
+        /** Returns whether the server has stopped reading from its leader because of a backlog. */
         private boolean isBehind() {
             boolean isDialled = side == 0;
-            return isDialled
-                    && host.world().plan().course() == WorldPlan.Course.HANGING
-                    && host.forcingNanos() > BEHIND_NANOS;
+            boolean isHanging =
+                    host.world().plan().course() == WorldPlan.Course.HANGING && host.forcingNanos() > BEHIND_NANOS;
+            return isDialled && (isHanging || process.holdsReads());
+        }
+
+        @Override
+        public boolean isFull() {
+            return host.world().heaps().areSmall() && !unread.isEmpty();
         }
 
         private void readOn() {
-            if (isBehind()) {
-                process.after(BEHIND_NANOS, this::readOn);
-                return;
-            }
             while (!unread.isEmpty() && links.get(id) == this) {
+                if (isBehind()) {
+                    process.after(RETRY_NANOS, this::readOn);
+                    return;
+                }
                 read(unread.removeFirst());
             }
         }
@@ -97,6 +105,10 @@ final class HostLinks {
                 packet(packet);
             } else if (message instanceof SnapshotPiece piece) {
                 process.deliver(new Event.SnapshotPieceReceived(id, piece));
+            } else if (message instanceof SendBuffer.Part part) {
+                if (part.message() instanceof QuorumPacket) {
+                    process.deliver(new Event.PacketArriving(id));
+                }
             } else {
                 snapshotBytes((Bytes) message);
             }
@@ -107,12 +119,7 @@ final class HostLinks {
             if (links.get(id) == this) {
                 process.deliver(new Event.LinkDown(id, reason));
                 links.remove(id);
-            }
-        }
-
-        void drain() {
-            while (!isPaused && !held.isEmpty() && links.get(id) == this) {
-                process.deliver(new Event.ClientFrame(id, held.removeFirst()));
+                requests.close();
             }
         }
 
@@ -179,6 +186,11 @@ final class HostLinks {
 
     StreamEnd acceptClient(Stream stream) {
         Link link = add(new LinkId(nextLink++), stream, 1, true);
+        link.output.onStall(millis -> {
+            if (links.containsKey(link.id)) {
+                process.deliver(new Event.ClientStalled(link.id, millis));
+            }
+        });
         process.deliver(new Event.ClientLinkUp(link.id, "10.0.1." + stream.node(0) % 256));
         return link;
     }
@@ -242,11 +254,24 @@ final class HostLinks {
         }
     }
 
-    private void send(LinkId id, Object message) {
+    private void send(LinkId id, Bytes frame) {
+        send(id, frame, frame::length);
+    }
+
+    private void send(LinkId id, Object message, IntSupplier sizeBytes) {
         Link link = links.get(id);
         if (link != null) {
-            link.stream.send(link.side, message);
+            link.output.send(message, sizeBytes);
         }
+    }
+
+    private static Bytes encoded(SnapshotPiece piece) {
+        JuteWriter out = new JuteWriter();
+        SnapshotEncoder.encode(piece, out);
+        if (piece instanceof SnapshotPiece.End) {
+            SnapshotEncoder.encodeSignature(out);
+        }
+        return out.toBytes();
     }
 
     private static Bytes encoded(Reply reply) {
@@ -257,27 +282,31 @@ final class HostLinks {
 
     private void sendPacket(Effect.SendPacket send) {
         boolean isCoded = host.world().plan().isCoded();
-        send(send.link(), isCoded ? QuorumPacket.decode(send.packet().encode()) : send.packet());
+        QuorumPacket packet = isCoded ? QuorumPacket.decode(send.packet().encode()) : send.packet();
+        Bytes data = packet.data();
+        send(send.link(), packet, () -> QuorumPacket.MIN_BYTES + (data == null ? 0 : data.length()));
     }
 
     private void sendPiece(Effect.SendSnapshotPiece send) {
         if (host.world().plan().isCoded()) {
-            JuteWriter out = new JuteWriter();
-            SnapshotEncoder.encode(send.piece(), out);
-            if (send.piece() instanceof SnapshotPiece.End) {
-                SnapshotEncoder.encodeSignature(out);
-            }
-            Bytes bytes = out.toBytes();
+            Bytes bytes = encoded(send.piece());
             int cut = host.chance().below(bytes.length() + 1);
             send(send.link(), bytes.slice(0, cut));
             send(send.link(), bytes.slice(cut, bytes.length()));
         } else {
-            send(send.link(), send.piece());
+            send(send.link(), send.piece(), () -> encoded(send.piece()).length());
         }
         tellWhenTaken(send.link());
     }
 
     private void tellWhenTaken(LinkId id) {
+        Link link = links.get(id);
+        if (link != null) {
+            link.output.whenDrained(() -> reportWritable(id));
+        }
+    }
+
+    private void reportWritable(LinkId id) {
         process.after(1 + host.chance().below((int) host.world().plan().takingNanos()), () -> {
             if (links.containsKey(id)) {
                 process.deliver(new Event.LinkWritable(id));
@@ -288,7 +317,11 @@ final class HostLinks {
     private void close(Effect.CloseLink close) {
         Link link = links.remove(close.link());
         if (link != null) {
-            link.stream.close(link.side, "closed by server " + host.sid() + ": " + close.reason());
+            link.requests.close();
+            link.output.close("closed by server " + host.sid() + ": " + close.reason(), close.discardsOutput());
+            if (link.isClient && close.discardsOutput()) {
+                host.world().finalChecks().evicted(process, link.stream);
+            }
         } else if (dials.remove(close.link())) {
             abandonedDials.add(close.link());
         }
@@ -298,8 +331,7 @@ final class HostLinks {
     private void setPaused(LinkId id, boolean isPaused) {
         Link link = links.get(id);
         if (link != null) {
-            link.isPaused = isPaused;
-            process.after(0, link::drain);
+            link.requests.setPaused(isPaused);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LogEntry;
@@ -40,6 +41,7 @@ final class HostStorage {
     private Configuration lastSeen;
     private final ArrayDeque<Effect> queue = new ArrayDeque<>();
     private boolean isBusy;
+    private long pendingBytes;
 
     /** Recovers the state from the host's disk. */
     HostStorage(SimHost host, SimProcess process) {
@@ -85,7 +87,17 @@ final class HostStorage {
         return recovered;
     }
 
+    /** Returns the heap use of the transactions that are not written yet. */
+    long pendingBytes() {
+        return pendingBytes;
+    }
+
+    private static long bytesOf(Effect effect) {
+        return effect instanceof Effect.Append append ? ReplicationMemory.bytesOf(append.entry()) : 0;
+    }
+
     void submit(Effect effect) {
+        pendingBytes += bytesOf(effect);
         queue.addLast(effect);
         if (!isBusy) {
             isBusy = true;
@@ -109,6 +121,7 @@ final class HostStorage {
         List<Effect.StorageEffect> group = new ArrayList<>();
         while (group.size() < MAX_GROUP && queue.peekFirst() instanceof Effect.StorageEffect effect) {
             queue.removeFirst();
+            pendingBytes -= bytesOf(effect);
             group.add(effect);
         }
         process.onDisk(() -> {

@@ -35,6 +35,7 @@ final class SimProcess implements HostedServer {
     private final HostStorage storage;
     private final ElectionWire wire;
     private final Peer peer;
+    private final OverloadMonitor overload;
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
 
     /** The status since the last step, if it was requested. */
@@ -58,8 +59,10 @@ final class SimProcess implements HostedServer {
         this.storage = new HostStorage(host, this);
         long seed = host.chance().fork("core " + incarnation).nextLong();
         PeerConfig config = world.plan().configOf(host.sid(), storage.committed(), storage.lastSeen());
+        world.heaps().configure(host.sid(), config);
         config.electionAlgorithm(world.parts().algorithm());
         this.peer = new Peer(world.parts().tuning().apply(config), storage.recovered(), seed, now());
+        this.overload = new OverloadMonitor(host, this, peer.inspection().memory());
         // Create the links last. They immediately send an event to the core, which does not exist if power is lost
         // during recovery.
         this.links = new HostLinks(host, this);
@@ -82,6 +85,12 @@ final class SimProcess implements HostedServer {
     /** Returns whether an event would be processed immediately. */
     boolean isIdle() {
         return !isPaused && !isStepping && inbox.isEmpty() && !host.cpuLoad().isLoaded();
+    }
+
+    /** Returns whether the host stops reading from the leader, as a real one does to bound its backlog. */
+    boolean holdsReads() {
+        return world.heaps().areSmall()
+                && (peer.isSaturated() || storage.pendingBytes() > peer.buffers().storageLimitBytes());
     }
 
     boolean isGone() {
@@ -268,6 +277,7 @@ final class SimProcess implements HostedServer {
         effects.forEach(host.checks()::emitted);
         world.datagrams().checks().stepped(host.sid(), world.heap().nowNanos(), effects);
         host.checks().stepped(peer, status());
+        overload.stepped(event, effects);
         for (Effect effect : effects) {
             if (isGone) {
                 return;

@@ -1,11 +1,13 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.sim.client.SimClient;
+import io.matriarch.sim.net.SendBuffer;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
@@ -22,8 +24,6 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
     private static final long MILLI = 1_000_000;
     private static final long THINK_NANOS = 10 * MILLI;
     private static final int TIMEOUT_MILLIS = 30_000;
-    /** Writes to the root, which always exists. */
-    private static final Request WRITE = new Request.SetData("/", Bytes.utf8("written"), -1);
 
     private final World world;
     private final int node;
@@ -33,6 +33,12 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
     private Bytes password = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
     private long lastZxidSeen;
     private int lastXid;
+    private Bytes value = Bytes.utf8("written");
+    private long thinkNanos = THINK_NANOS;
+    /** The server of the next connection; 0 for a random one. */
+    private int nextSid;
+
+    private boolean isStopped;
 
     /**
      * Creates a writer.
@@ -45,10 +51,24 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
         this.acknowledged = acknowledged;
     }
 
+    /** Starts on server {@code sid}, with values of this size and this pause after each reply. */
+    void connectTo(int sid, int valueBytes, long pauseNanos) {
+        nextSid = sid;
+        value = Bytes.wrap(new byte[valueBytes]);
+        thinkNanos = pauseNanos;
+        connect();
+    }
+
+    /** Disconnects after the write in flight. */
+    void stop() {
+        isStopped = true;
+    }
+
     /** Connects to a random server and starts writing. */
     void connect() {
         world.heap().after(random.between(1, 20) * MILLI, () -> {
-            int sid = 1 + random.below(world.hosts().size());
+            int sid = nextSid > 0 ? nextSid : 1 + random.below(world.hosts().size());
+            nextSid = 0;
             world.network().dial(node, sid, world.hosts().get(sid - 1).clientPort(), this);
         });
     }
@@ -74,13 +94,17 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
 
         @Override
         public void received(Object message) {
+            if (message instanceof SendBuffer.Part
+                    || (isEstablished && new JuteReader((Bytes) message).readInt() == Reply.XID_PING)) {
+                return;
+            }
             if (isEstablished) {
                 Reply reply = Reply.decode(OpCode.SET_DATA, (Bytes) message);
                 lastZxidSeen = Math.max(lastZxidSeen, reply.zxid());
                 if (reply.err() == 0) {
                     acknowledged.accept(world.heap().nowNanos());
                 }
-                world.heap().after(THINK_NANOS, this::write);
+                world.heap().after(thinkNanos, this::write);
             } else {
                 ConnectResponse response = ConnectResponse.decode((Bytes) message);
                 sessionId = response.sessionId(); // 0 if the session has expired; the next connection opens a new one
@@ -96,7 +120,13 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
         }
 
         private void write() {
-            stream.send(0, new ClientRequest(++lastXid, WRITE.opcode(), WRITE.encode()).encode());
+            if (isStopped) {
+                stream.close(0, "client closed");
+                return;
+            }
+            // The root always exists.
+            Request write = new Request.SetData("/", value, -1);
+            stream.send(0, new ClientRequest(++lastXid, write.opcode(), write.encode()).encode());
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.matriarch.sim.world;
 
+import static java.util.Objects.requireNonNull;
+
 import io.matriarch.core.zab.leader.PreferredLeader;
 import io.matriarch.sim.check.EpochFiles;
 import io.matriarch.sim.check.Invariant;
@@ -58,6 +60,10 @@ public final class World {
     private final Datagrams datagrams;
 
     private final PacketCounters packets;
+    private final BulkLoad bulk;
+    private final SlowMembers slowMembers;
+    private final FinalChecks finalChecks = new FinalChecks(this);
+    private Heaps heaps = Heaps.UNLIMITED;
     private int nextServerChecks = 1;
     private boolean isHealed;
     private @Nullable Focus focus;
@@ -72,6 +78,9 @@ public final class World {
     public World(long seed, Set<Fault> faults, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
         this(seed, draw(seed, faults, parts), parts, sink, isHashing);
         this.focus = Focus.of(seed, faults, parts.bias());
+        if (focus != null && Focus.hasSmallHeaps(seed)) {
+            this.heaps = Heaps.drawSmall(random.fork("heaps"), plan.servers(), focus == Focus.FULL_TREE);
+        }
     }
 
     /** Creates a run with a given plan. {@code seed} determines everything else. */
@@ -109,12 +118,14 @@ public final class World {
             mesh.register(sid, host);
         }
         for (int i = 0; i < plan.clients(); i++) {
-            clients.add(newClient(SimClient.FIRST + i));
+            clients.add(newClient(SimClient.FIRST + i, plan.sessionTimeoutMillis(), plan.sessionRules().hasReadOnly()));
         }
         this.faultInjector = new RandomFaultInjector(this, random.fork("misfortune"));
         this.stalls = new StallInjector(this, random.fork("stalls"));
         this.hangs = new DiskHangInjector(this, random.fork("hangs"));
         this.failovers = new FailoverInjector(this, random.fork("failovers"));
+        this.bulk = new BulkLoad(this, random.fork("bulk"));
+        this.slowMembers = new SlowMembers(this, random.fork("slow members"));
         this.operator = new Operator(this, random.fork("operator"));
         this.datagrams = new Datagrams(this, random.fork("datagrams"));
     }
@@ -125,6 +136,9 @@ public final class World {
         WorldPlan plan = focus == null
                 ? WorldPlan.draw(random, faults, parts.bias())
                 : WorldPlan.draw(random, focus.faults(), focus.bias());
+        if (focus != null && Focus.hasSmallHeaps(seed)) {
+            plan = OverloadPlan.of(plan, focus.isOfOverload());
+        }
         return plan.fittedTo(parts.algorithm());
     }
 
@@ -149,11 +163,15 @@ public final class World {
                 observed.clients().operations(),
                 observed.clients().acknowledgedWrites(),
                 tally,
-                plan.toString());
+                describePlan());
+    }
+
+    private String describePlan() {
+        return heaps.areSmall() ? plan + " with " + heaps : plan.toString();
     }
 
     private void live(long faultyNanos) {
-        trace.note(0, "world", plan.toString());
+        trace.note(0, "world", describePlan());
         RandomSource starts = random.fork("starts");
         boolean hasLatecomer = starts.hits(focus == null ? 0.4 : 0.1);
         for (SimHost host : hosts) {
@@ -170,9 +188,13 @@ public final class World {
             case HANGING -> hangs.begin();
             case FAILOVERS -> failovers.begin(focus);
         }
+        if (heaps.areSmall()) {
+            beginOverload();
+        }
         liveness.begin();
         operator.begin();
         heap.runUntil(faultyNanos);
+        await("writes through a slow server that the quorum needs", 0, slowMembers::hasProgressed);
         heal();
         long writesBefore = observed.clients().acknowledgedWrites();
         await(
@@ -181,6 +203,7 @@ public final class World {
                 () -> hosts.stream().allMatch(host -> isServing(host) || plan.rejoinsInEveryEpoch(host.sid()))
                         && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING);
         clients.forEach(SimClient::quiesce);
+        slowMembers.stopWriters();
         // A transfer that a fault has interrupted is repeated only after a pause.
         long pauseNanos = (long) PreferredLeader.PAUSE_TICKS * plan.tickMillis() * MILLI;
         await("the preferred server to lead", pauseNanos, this::isLedByPreferred);
@@ -193,7 +216,19 @@ public final class World {
         }
         faultInjector.treeFaults().checkOutcome();
         requireLabels();
+        finalChecks.run();
         observed.clients().atEnd();
+    }
+
+    private void beginOverload() {
+        tally.mark(CoverageCounters.OVERLOAD, heaps.smallerSid() == 0 ? "equal small heaps" : "unequal small heaps");
+        switch (requireNonNull(focus)) {
+            case SLOW_MINORITY -> slowMembers.begin(false);
+            case SLOW_QUORUM -> slowMembers.begin(true);
+            case SLOW_CLIENTS -> bulk.begin(5, 8, true);
+            case FULL_TREE -> bulk.begin(3, 2, false);
+            default -> bulk.begin(2, 2, true);
+        }
     }
 
     /** Checks that each Matriarch server's configuration has a version. Its leader has established an epoch by now, which assigns one. */
@@ -217,6 +252,9 @@ public final class World {
         hangs.end();
         failovers.end();
         operator.end();
+        slowMembers.end();
+        network.bandwidth().heal();
+        bulk.end();
         conditions.calm();
         topology.heal();
         hosts.forEach(quorumPorts::heal);
@@ -238,7 +276,7 @@ public final class World {
             if (heap.nowNanos() >= deadline) {
                 throw new InvariantViolation(
                         Invariant.PROGRESS,
-                        "no faults are active, but timed out after " + boundNanos / MILLI + " ms waiting for "
+                        (isHealed ? "no faults are active, but " : "") + "timed out after " + boundNanos / MILLI + " ms waiting for "
                                 + what
                                 + "; " + describe());
             }
@@ -249,7 +287,7 @@ public final class World {
         }
     }
 
-    private static boolean isServing(SimHost host) {
+    static boolean isServing(SimHost host) {
         return host.isUp() && host.server().isServing();
     }
 
@@ -262,7 +300,7 @@ public final class World {
         if (!hosts.stream().allMatch(World::isServing)) {
             return false;
         }
-        for (SimClient client : clients) {
+        for (SimClient client : allClients()) {
             if (!client.isIdle()) {
                 return false;
             }
@@ -293,13 +331,13 @@ public final class World {
             text.append("server ").append(host.sid()).append(": ");
             text.append(host.isUp() ? host.server().describe() : "down").append("; ");
         }
-        for (SimClient client : clients) {
+        for (SimClient client : allClients()) {
             text.append(client).append("; ");
         }
         return text.toString();
     }
 
-    private SimClient newClient(int node) {
+    SimClient newClient(int node, int timeoutMillis, boolean mayAllowReadOnly) {
         SimClient.Servers servers = new SimClient.Servers() {
             @Override
             public int count() {
@@ -318,8 +356,8 @@ public final class World {
                 servers,
                 observed.clients(),
                 random.fork("client " + node),
-                plan.sessionTimeoutMillis(),
-                plan.sessionRules().hasReadOnly(),
+                timeoutMillis,
+                mayAllowReadOnly,
                 plan.znodes(),
                 plan.apache().isEmpty());
     }
@@ -380,6 +418,25 @@ public final class World {
 
     List<SimClient> clients() {
         return clients;
+    }
+
+    /** Returns the ordinary clients and the bulk clients. */
+    List<SimClient> allClients() {
+        List<SimClient> all = new ArrayList<>(clients);
+        all.addAll(bulk.clients());
+        return all;
+    }
+
+    BulkLoad bulk() {
+        return bulk;
+    }
+
+    Heaps heaps() {
+        return heaps;
+    }
+
+    FinalChecks finalChecks() {
+        return finalChecks;
     }
 
     /** Creates the checks for the next server, in order of server id. */

@@ -19,7 +19,14 @@ class FocusTest {
                 LongStream.range(first, first + 200).mapToObj(Focus::of).toList();
 
         assertThat(Focus.values()).allMatch(focus -> Collections.frequency(foci, focus) >= 6);
-        assertThat(Collections.frequency(foci, null)).isEqualTo(50);
+        assertThat(Collections.frequency(foci, null)).isEqualTo(25);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, -100, 1_000_003})
+    void aQuarterOfTheSeedsHasSmallHeaps(long first) {
+        assertThat(LongStream.range(first, first + 64).filter(Focus::hasSmallHeaps))
+                .hasSize(16);
     }
 
     /** A plan draws a subset if a focus has too many faults. */
