@@ -23,7 +23,7 @@ class BrokenSyncTest {
                 .by(Invariant.SYNC_WITHOUT_HOLES)
                 .isCaught(Defect.skips("zab.log.RecentCommits.pin")
                         .and(Defect.skips("zab.log.RecentCommits.unpin"))
-                        .and(Defect.answers("zab.leader.LeaderSynchronization.hasLost", false)));
+                        .and(Defect.changes("zab.leader.HistoryReader.fetch", LeaderDefects.SkipsTheLog.class)));
     }
 
     /** ZAB-R10. */
@@ -57,7 +57,7 @@ class BrokenSyncTest {
     void newLeaderAheadOfTheHistoryIsCaught() {
         DefectAssertions.in(Focus.LAGGARDS)
                 .by(Invariant.COMMIT_QUORUM, Invariant.PREFIX_CONSISTENCY)
-                .isCaught(Defect.changes("zab.leader.LeaderSynchronization.finish", LeaderDefects.HistoryLast.class));
+                .isCaught(Defect.changes("zab.leader.LeaderSynchronization.sendPass", LeaderDefects.HistoryLast.class));
     }
 
     /** ZAB-D16, ZOOKEEPER-4306. */

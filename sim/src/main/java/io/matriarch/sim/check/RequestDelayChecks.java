@@ -6,11 +6,9 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.JuteReader;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -24,7 +22,7 @@ public final class RequestDelayChecks {
     private static final class Connection {
         final int timeoutMillis;
         int unanswered;
-        boolean isUnadmitted;
+        boolean isArriving;
         boolean isPaused;
         boolean isBehind;
         long sinceNanos;
@@ -34,16 +32,13 @@ public final class RequestDelayChecks {
         }
 
         boolean isWaiting() {
-            return !isBehind && (unanswered > 0 || isUnadmitted || isPaused);
+            return !isBehind && (unanswered > 0 || isArriving || isPaused);
         }
     }
 
     private final int sid;
     private final long slackMillis;
     private final Map<LinkId, Connection> connections = new LinkedHashMap<>();
-    /** The connections on which an announced request is incomplete. */
-    private final Set<LinkId> arriving = new HashSet<>();
-
     private long nowNanos;
 
     /** {@code slackMillis} is the granularity of the server's timer. */
@@ -55,9 +50,13 @@ public final class RequestDelayChecks {
     public void stepped(Event event, List<Effect> effects, long nanos) {
         nowNanos = nanos;
         if (event instanceof Event.ClientFrame frame) {
-            arriving.remove(frame.link());
-            // Pings and credentials have negative xids, and their responses can overtake others.
-            update(frame.link(), link -> link.unanswered += new JuteReader(frame.frame()).readInt() > 0 ? 1 : 0);
+            update(frame.link(), link -> {
+                link.isArriving = false;
+                // Pings and credentials have negative xids, and their responses can overtake others.
+                link.unanswered += new JuteReader(frame.frame()).readInt() > 0 ? 1 : 0;
+            });
+        } else if (event instanceof Event.RequestArriving arriving) {
+            update(arriving.link(), link -> link.isArriving = true);
         } else if (event instanceof Event.LinkWritable writable) {
             update(writable.link(), link -> link.isBehind = false);
         } else if (event instanceof Event.LinkDown down) {

@@ -80,6 +80,7 @@ final class FinalChecks {
         HeapLedger ledger = peer.inspection().memory().ledger();
         Map<String, Long> accounts = new LinkedHashMap<>();
         accounts.put("requests", (long) peer.status().clients().outstanding());
+        accounts.put("bytes of requests", peer.requestBytes());
         accounts.put("bytes of output", ledger.openOutputBytes());
         accounts.put("bytes of watches and identities", ledger.watches().usedBytes());
         return accounts;

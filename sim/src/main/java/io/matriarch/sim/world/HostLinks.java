@@ -11,6 +11,7 @@ import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.disk.SnapshotDecoder;
 import io.matriarch.wire.disk.SnapshotEncoder;
@@ -245,6 +246,11 @@ final class HostLinks {
             sendPiece(send);
         } else if (effect instanceof Effect.AwaitWritable await) {
             tellWhenTaken(await.link());
+        } else if (effect instanceof Effect.AdmitRequest admit) {
+            admit(admit.link());
+        } else if (effect instanceof Effect.KeepAlive ping) {
+            host.world().tally().mark(CoverageCounters.OVERLOAD, "keepalive");
+            send(ping.link(), encoded(new Reply(Reply.XID_PING, 0, ErrorCode.OK, null)));
         } else if (effect instanceof Effect.PauseReads pause) {
             setPaused(pause.link(), true);
         } else if (effect instanceof Effect.ResumeReads resume) {
@@ -326,6 +332,13 @@ final class HostLinks {
             abandonedDials.add(close.link());
         }
         host.checks().linkEnded(close.link());
+    }
+
+    private void admit(LinkId id) {
+        Link link = links.get(id);
+        if (link != null) {
+            link.requests.admit();
+        }
     }
 
     private void setPaused(LinkId id, boolean isPaused) {

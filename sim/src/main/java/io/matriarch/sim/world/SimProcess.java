@@ -41,6 +41,9 @@ final class SimProcess implements HostedServer {
     /** The status since the last step, if it was requested. */
     private @Nullable PeerStatus status;
 
+    /** The heap use of the unannounced requests since the inbox was last empty. */
+    private long takenCreditBytes;
+
     private long deadlineNanos;
     private boolean isGone;
     private boolean isPaused;
@@ -91,6 +94,13 @@ final class SimProcess implements HostedServer {
     boolean holdsReads() {
         return world.heaps().areSmall()
                 && (peer.isSaturated() || storage.pendingBytes() > peer.buffers().storageLimitBytes());
+    }
+
+    /** Returns whether a complete request may be delivered without asking the core. */
+    boolean takeRequestCredit(long heapBytes) {
+        boolean fits = takenCreditBytes + heapBytes <= peer.requestCreditBytes();
+        takenCreditBytes += fits ? heapBytes : 0;
+        return fits;
     }
 
     boolean isGone() {
@@ -252,6 +262,7 @@ final class SimProcess implements HostedServer {
             eventsInLastTurn++;
             step(inbox.removeFirst());
         }
+        takenCreditBytes = inbox.isEmpty() ? 0 : takenCreditBytes;
         isStepping = false;
     }
 

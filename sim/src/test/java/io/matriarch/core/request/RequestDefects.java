@@ -97,4 +97,17 @@ public final class RequestDefects {
             }
         }
     }
+
+    /** In RequestAdmission.closed: a slow request does not return the memory that it has borrowed. */
+    public static final class KeepsBorrowedMemory {
+        @Advice.OnMethodEnter
+        static long begin(@Advice.FieldValue("borrowedBytes") long bytes) {
+            return bytes;
+        }
+
+        @Advice.OnMethodExit
+        static void end(@Advice.Enter long before, @Advice.FieldValue(value = "borrowedBytes", readOnly = false) long bytes) {
+            bytes = before;
+        }
+    }
 }

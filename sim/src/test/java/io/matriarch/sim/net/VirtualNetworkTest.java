@@ -24,6 +24,12 @@ class VirtualNetworkTest {
     private static final class End implements StreamEnd {
         final List<Object> received = new ArrayList<>();
         String closed = "";
+        boolean isFull;
+
+        @Override
+        public boolean isFull() {
+            return isFull;
+        }
 
         @Override
         public void received(Object message) {
@@ -151,5 +157,41 @@ class VirtualNetworkTest {
         assertThat(failure).isEmpty();
         pass(3);
         assertThat(failure).isEqualTo("connect timed out");
+    }
+
+    @Test
+    void aSlowConnectionDrainsAtItsBandwidth() {
+        heap.runUntil(SECOND);
+        network.bandwidth().limit(2, Bandwidth.UNLIMITED, 1_000);
+        SendBuffer buffer = new SendBuffer(stream, 0);
+        List<Long> drained = new ArrayList<>();
+
+        buffer.send("large", () -> 1_990);
+        buffer.send("small", () -> 10);
+        buffer.whenDrained(() -> drained.add(heap.nowNanos()));
+        buffer.close("done", false);
+        heap.runUntil(4 * SECOND);
+
+        assertThat(drained).containsExactly(3 * SECOND);
+        assertThat(accepted.received).startsWith(new SendBuffer.Part("large", 50)).endsWith("large", "small");
+        assertThat(accepted.closed).isEqualTo("done");
+    }
+
+    @Test
+    void aReceiverThatDoesNotReadStallsItsSender() {
+        heap.runUntil(SECOND);
+        SendBuffer buffer = new SendBuffer(stream, 0);
+        List<Long> stalls = new ArrayList<>();
+        buffer.onStall(stalls::add);
+        accepted.isFull = true;
+
+        buffer.send("message", () -> 10);
+        heap.runUntil(3 * SECOND);
+        assertThat(accepted.received).doesNotContain("message");
+        accepted.isFull = false;
+        heap.runUntil(5 * SECOND);
+
+        assertThat(stalls).containsExactly(1_000L, 2_000L);
+        assertThat(accepted.received).endsWith("message");
     }
 }

@@ -1,15 +1,20 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.leader.ActiveLearner;
+import io.matriarch.core.zab.leader.Leader;
+import io.matriarch.core.zab.leader.LeaderConfirmationQueue;
+import io.matriarch.core.zab.leader.LearnerLink;
+import io.matriarch.core.zab.leader.LearnerLinks;
+import io.matriarch.core.zab.leader.LearnerState;
+import io.matriarch.core.zab.leader.LinkHeartbeats;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.quorum.QuorumPacket;
-import java.util.List;
 import java.util.function.Predicate;
 import net.bytebuddy.asm.Advice;
 
@@ -118,20 +123,52 @@ public final class LeaderDefects {
         }
     }
 
-    /** In LeaderSynchronization.finish: NEWLEADER comes before the history that it stands for. */
+    /** In LeaderSynchronization.sendPass: NEWLEADER comes before the history that it stands for. */
     public static final class HistoryLast {
         @Advice.OnMethodEnter
-        static List<LogEntry> begin(@Advice.Argument(value = 1, readOnly = false) List<LogEntry> rest) {
-            List<LogEntry> late = rest;
-            rest = List.of();
-            return late;
+        static void begin(
+                @Advice.Argument(0) LearnerLink link,
+                @Advice.Argument(1) LearnerState.Synchronizing sync,
+                @Advice.Argument(value = 2, readOnly = false) Zxid upTo) {
+            if (sync.pass == null) {
+                upTo = link.feed.sent();
+            }
         }
+    }
 
+    /** In HistoryReader.fetch: the entries that are no longer in memory are left out. */
+    public static final class SkipsTheLog {
+        @Advice.OnMethodEnter
+        static void begin(
+                @Advice.FieldValue("history") History history, @Advice.Argument(value = 0, readOnly = false) Zxid after) {
+            if (history.recentCommits().base().isAfter(after)) {
+                after = history.recentCommits().base();
+            }
+        }
+    }
+
+    /** In CommitTracker.isOnQuorum: a commit waits for every connected follower. */
+    public static final class WaitsForAll {
         @Advice.OnMethodExit
-        static void end(@Advice.Argument(0) LearnerLink link, @Advice.Enter List<LogEntry> late) {
-            for (LogEntry entry : late) {
-                link.send(Proposal.packet(entry));
-                link.send(Proposal.commit(entry.zxid()));
+        static void end(
+                @Advice.FieldValue("links") LearnerLinks links,
+                @Advice.Argument(0) Zxid zxid,
+                @Advice.Return(readOnly = false) boolean isOnQuorum) {
+            for (ActiveLearner learner : links.active()) {
+                isOnQuorum &= learner.link.isObserver || !zxid.isAfter(learner.ackedThrough);
+            }
+        }
+    }
+
+    /** In MemberTreeLimits.isQuorumFor: the smallest follower sets the tree limit. */
+    public static final class SmallestHeapDecides {
+        @Advice.OnMethodExit
+        static void end(
+                @Advice.FieldValue("links") LearnerLinks links,
+                @Advice.Argument(0) long treeBytes,
+                @Advice.Return(readOnly = false) boolean isQuorum) {
+            for (ActiveLearner learner : links.active()) {
+                isQuorum &= learner.link.treeLimitBytes >= treeBytes;
             }
         }
     }
