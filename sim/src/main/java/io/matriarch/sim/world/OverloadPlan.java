@@ -10,6 +10,7 @@ import java.util.Collections;
 final class OverloadPlan {
     private static final int TICK_MILLIS = 400;
     private static final long FORCE_NANOS = 500_000;
+    private static final int PIECE_BYTES = 8 << 10;
 
     /** Snapshots of a full tree would otherwise dominate the cost of a run. */
     private static final int MIN_SNAP_COUNT = 200;
@@ -23,7 +24,7 @@ final class OverloadPlan {
     static WorldPlan of(WorldPlan plan, boolean isSteady) {
         ReplicationConfig drawn = plan.replication();
         ReplicationConfig replication = isSteady
-                ? ReplicationConfig.DEFAULT.withWindow(drawn.windowEntries(), drawn.snapshotSizeFactor())
+                ? ReplicationConfig.DEFAULT.withWindow(drawn.windowEntries(), drawn.snapshotSizeFactor()).withPieceBytes(PIECE_BYTES)
                 : drawn.withMaxTxnBytes(ReplicationConfig.DEFAULT.maxTxnBytes());
         int sessionTicks = plan.sessionTimeoutMillis() / plan.tickMillis();
         int tickMillis = isSteady ? TICK_MILLIS : plan.tickMillis();

@@ -53,6 +53,7 @@ final class SimHost implements ElectionMesh.Port {
     /** Puts the server's own disk back; null unless it runs on the disk of another ensemble. */
     private @Nullable Runnable unmount;
 
+    private int fileFactor = 1;
     private double forceFactor = 1;
     /** The duration of every fsync; 0 if it is random. */
     private long fixedForceNanos;
@@ -352,6 +353,11 @@ final class SimHost implements ElectionMesh.Port {
         forceFactor = factor;
     }
 
+    /** Slows down the writing of snapshots and the reading of the log. */
+    void slowFiles(int factor) {
+        fileFactor = factor;
+    }
+
     /** Blocks all new fsyncs until {@code nanos} from now. */
     void hangDisk(long nanos) {
         world.trace().note(world.heap().nowNanos(), sid, "its disk hangs for " + nanos / MILLI + " ms");
@@ -392,7 +398,7 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Returns the time to write one piece of a file. */
     long fileNanos() {
-        return random.between(MILLI / 50, MILLI);
+        return fileFactor * random.between(MILLI / 50, MILLI);
     }
 
     // --- ports -------------------------------------------------------------------------------------------------------

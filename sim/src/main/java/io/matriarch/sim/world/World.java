@@ -226,7 +226,11 @@ public final class World {
             case SLOW_MINORITY -> slowMembers.begin(false);
             case SLOW_QUORUM -> slowMembers.begin(true);
             case SLOW_CLIENTS -> bulk.begin(5, 8, true);
-            case FULL_TREE -> bulk.begin(3, 2, false);
+            case FULL_TREE -> {
+                // A slow snapshot retains the old versions of znodes.
+                random.fork("slow files").pick(hosts).slowFiles(300);
+                bulk.begin(3, 2, false);
+            }
             default -> bulk.begin(2, 2, true);
         }
     }
@@ -262,6 +266,7 @@ public final class World {
             host.disk().disarm();
             host.crashPoints().disarm();
             host.slowDisk(1);
+            host.slowFiles(1);
             host.endHang();
             host.cpuLoad().set(0);
             heap.after(random.between(0, 300 * MILLI), host::start);
