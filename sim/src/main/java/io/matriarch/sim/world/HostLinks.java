@@ -11,7 +11,6 @@ import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
-import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.disk.SnapshotDecoder;
 import io.matriarch.wire.disk.SnapshotEncoder;
@@ -248,9 +247,6 @@ final class HostLinks {
             tellWhenTaken(await.link());
         } else if (effect instanceof Effect.AdmitRequest admit) {
             admit(admit.link());
-        } else if (effect instanceof Effect.KeepAlive ping) {
-            host.world().tally().mark(CoverageCounters.OVERLOAD, "keepalive");
-            send(ping.link(), encoded(new Reply(Reply.XID_PING, 0, ErrorCode.OK, null)));
         } else if (effect instanceof Effect.PauseReads pause) {
             setPaused(pause.link(), true);
         } else if (effect instanceof Effect.ResumeReads resume) {

@@ -64,6 +64,14 @@ final class SlowMembers {
         }));
     }
 
+    /** Lets one server receive slowly in a run with other faults, so that they meet a backlog. No rate is required. */
+    void slowAnyLink() {
+        SimHost host = random.pick(world.hosts());
+        world.network().bandwidth().limit(host.sid(), Bandwidth.UNLIMITED, random.between(40, 400) << 10);
+        world.trace().note(world.heap().nowNanos(), host.sid(), "has a slow link");
+        count("with other faults");
+    }
+
     private void startWriter(SimHost host) {
         int number = 10 + writers.size();
         SteadyWriter writer = new SteadyWriter(world, number, random.fork("writer " + number), nanos -> writes++);

@@ -7,7 +7,6 @@ import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
@@ -94,8 +93,7 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
 
         @Override
         public void received(Object message) {
-            if (message instanceof SendBuffer.Part
-                    || (isEstablished && new JuteReader((Bytes) message).readInt() == Reply.XID_PING)) {
+            if (message instanceof SendBuffer.Part) {
                 return;
             }
             if (isEstablished) {

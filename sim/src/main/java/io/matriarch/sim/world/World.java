@@ -231,7 +231,10 @@ public final class World {
                 random.fork("slow files").pick(hosts).slowFiles(300);
                 bulk.begin(3, 2, false);
             }
-            default -> bulk.begin(2, 2, true);
+            default -> {
+                slowMembers.slowAnyLink();
+                bulk.begin(2, 2, true);
+            }
         }
     }
 

@@ -34,7 +34,7 @@ public final class LeaderDefects {
         }
     }
 
-    /** In LeaderSynchronization.finish: proposals follow NEWLEADER. */
+    /** In LeaderSynchronization.sendNewLeader: proposals follow NEWLEADER. */
     public static final class ProposalsBeforeUpToDate {
         @Advice.OnMethodExit
         static void end(@Advice.FieldValue("history") History history, @Advice.Argument(0) LearnerLink link) {
@@ -130,7 +130,7 @@ public final class LeaderDefects {
                 @Advice.Argument(0) LearnerLink link,
                 @Advice.Argument(1) LearnerState.Synchronizing sync,
                 @Advice.Argument(value = 2, readOnly = false) Zxid upTo) {
-            if (sync.pass == null) {
+            if (!sync.isAcked) {
                 upTo = link.feed.sent();
             }
         }
