@@ -162,7 +162,6 @@ public final class SimClient {
     /** The server to which the client connects next, or 0 for a random one. */
     private int nextSid;
 
-    private int preferredSid;
     private int failedSid;
 
     private long readsUntilNanos;
@@ -295,11 +294,6 @@ public final class SimClient {
         }
     }
 
-    /** Connects to server {@code sid} from now on, unless it has just failed. */
-    public void prefer(int sid) {
-        preferredSid = sid;
-    }
-
     /** Sends no writes for the given time. */
     public void onlyRead(long nanos, boolean hasSyncs) {
         readsUntilNanos = heap.nowNanos() + nanos;
@@ -324,7 +318,7 @@ public final class SimClient {
     private void reconnectAfter(long nanos) {
         heap.after(nanos, () -> {
             if (connection == null && !isSilent && !hasLeft) {
-                int drawn = preferredSid > 0 && failedSid == 0 ? preferredSid : 1 + random.below(servers.count());
+                int drawn = 1 + random.below(servers.count());
                 // Like ZooKeeper's client, do not try a server again directly after it has granted no session.
                 int sid = nextSid > 0 ? nextSid : drawn == failedSid ? drawn % servers.count() + 1 : drawn;
                 nextSid = 0;

@@ -30,7 +30,7 @@ final class BulkLoad {
 
     /** Starts clients that compete for the memory of one server. */
     void begin(int writers, int readers, boolean areSlow) {
-        int sid = 1 + random.below(world.plan().servers());
+        SimHost host = random.pick(world.hosts());
         for (int i = 0; i < writers + readers; i++) {
             BulkWorkload.Role reading = i % 2 == 0 ? BulkWorkload.Role.READER : BulkWorkload.Role.WATCHER;
             boolean isWriter = i < writers;
@@ -39,7 +39,7 @@ final class BulkLoad {
             SimClient client = world.newClient(node, ticks * world.plan().tickMillis(), false);
             clients.add(client);
             client.start(new BulkWorkload(node, isWriter ? BulkWorkload.Role.WRITER : reading, random.fork("bulk " + i)));
-            client.prefer(sid);
+            keepOn(host, client);
             sendBursts(client, (isWriter ? 400 + 400L * writers : 1_000) * MILLI);
             if (areSlow && i > 0) {
                 changeSpeed(client, isWriter);
@@ -50,6 +50,15 @@ final class BulkLoad {
     /** Shrinks the tree, so that a server with a smaller heap must rejoin. */
     void end() {
         clients.forEach(SimClient::cleanUp);
+    }
+
+    private void keepOn(SimHost host, SimClient client) {
+        if (!world.isHealed()) {
+            if (World.isServing(host)) {
+                client.moveTo(host.sid());
+            }
+            world.heap().after(500 * MILLI, () -> keepOn(host, client));
+        }
     }
 
     private void sendBursts(SimClient client, long meanNanos) {
@@ -66,7 +75,7 @@ final class BulkLoad {
             if (world.isHealed()) {
                 return;
             }
-            long rate = random.pick(List.of(0L, 0L, 4L << 10, 16L << 10, Bandwidth.UNLIMITED));
+            long rate = random.pick(List.of(0L, 0L, 1L << 10, 4L << 10, 16L << 10, Bandwidth.UNLIMITED));
             world.network()
                     .bandwidth()
                     .limit(client.node(), isWriter ? rate : Bandwidth.UNLIMITED, isWriter ? Bandwidth.UNLIMITED : rate);

@@ -89,7 +89,7 @@ public enum Focus {
     /** The same with lasting slowness, mostly of handshakes. */
     SLOW_FAILOVERS(Bias.FAILOVERS),
     /** A tree that fills unequal heaps, while servers restart. */
-    FULL_TREE(Bias.STATIC, KILL, LAGGARD),
+    FULL_TREE(Bias.STATIC, KILL, CLIENT_MOVE, BURST),
     /** Slow and stalled clients that compete for the memory of one server. */
     SLOW_CLIENTS(Bias.STATIC),
     /** Followers and observers that stay slow, and then heal. */

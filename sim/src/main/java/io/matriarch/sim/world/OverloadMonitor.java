@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.Overload;
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.sim.check.Invariant;
@@ -81,11 +82,12 @@ final class OverloadMonitor {
     /** The limit of a small heap is above a quarter of it, less what watches and sessions take. */
     private void requireFullTree() {
         long heapBytes = world.heaps().usualBytes();
-        boolean isUsualQuorum = world.heaps().bytesOf(host.sid()) == heapBytes
-                && world.hosts().stream()
-                        .filter(other -> world.heaps().bytesOf(other.sid()) == heapBytes)
-                        .allMatch(other -> other.isUp() && other.server().isServing());
-        long proposedBytes = (1L + process.peer().status().outstandingProposals()) * BulkWorkload.MAX_VALUE_BYTES;
+        PeerStatus status = process.peer().status();
+        int smallerSid = world.heaps().smallerSid();
+        // One of the leader's followers may be the smaller server.
+        boolean isUsualQuorum = smallerSid == 0
+                || (host.sid() != smallerSid && status.syncedFollowers() > world.plan().voters() / 2);
+        long proposedBytes = (1L + status.outstandingProposals()) * BulkWorkload.MAX_VALUE_BYTES;
         long treeBytes = process.tree().heapBytes();
         if (isUsualQuorum && treeBytes + proposedBytes < heapBytes / 5) {
             throw new InvariantViolation(

@@ -233,7 +233,7 @@ public final class World {
             }
             default -> {
                 slowMembers.slowAnyLink();
-                bulk.begin(2, 2, true);
+                bulk.begin(3, 3, true);
             }
         }
     }
