@@ -31,7 +31,8 @@ class BrokenSyncTest {
     void aPingInsideASnapshotIsCaught() {
         DefectAssertions.in(Focus.LAGGARDS)
                 .by(Invariant.SNAPSHOT_UNINTERRUPTED)
-                .isCaught(Defect.answers("zab.leader.LearnerLink.isPinged", true));
+                .isCaught(Defect.answers("zab.leader.LearnerLink.isPinged", true)
+                        .and(Defect.changes("zab.leader.LearnerFeed.send", LeaderDefects.PingsInterrupt.class)));
     }
 
     /** ZAB-D10, 5094, and ZAB-D13, ZOOKEEPER-3701. */

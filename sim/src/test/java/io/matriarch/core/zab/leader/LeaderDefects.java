@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.core.zab.Limits;
@@ -14,6 +16,7 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.function.Predicate;
 import net.bytebuddy.asm.Advice;
@@ -133,6 +136,21 @@ public final class LeaderDefects {
             if (!sync.isAcked) {
                 upTo = link.feed.sent();
             }
+        }
+    }
+
+    /** In LearnerFeed.send: a ping does not wait for the end of a snapshot. */
+    public static final class PingsInterrupt {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean begin(
+                @Advice.FieldValue("link") LearnerLink link,
+                @Advice.FieldValue("out") EffectSink out,
+                @Advice.Argument(0) QuorumPacket packet) {
+            boolean interrupts = packet.type() == PacketType.PING && link.feed.snapshot() != null;
+            if (interrupts) {
+                out.emit(new Effect.SendPacket(link.id, packet));
+            }
+            return interrupts;
         }
     }
 
