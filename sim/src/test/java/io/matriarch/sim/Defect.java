@@ -15,6 +15,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.dynamic.VisibilityBridgeStrategy;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import net.bytebuddy.implementation.FixedValue;
 import net.bytebuddy.implementation.StubMethod;
@@ -61,7 +62,9 @@ public final class Defect {
         ClassReloadingStrategy strategy = ClassReloadingStrategy.fromInstalledAgent();
         try {
             changes.forEach((type, some) -> {
-                DynamicType.Builder<?> code = new ByteBuddy().redefine(type);
+                // A loaded class cannot gain a method, such as a bridge to a default method of a package-private interface.
+                DynamicType.Builder<?> code =
+                        new ByteBuddy().with(VisibilityBridgeStrategy.Default.NEVER).redefine(type);
                 for (UnaryOperator<DynamicType.Builder<?>> change : some) {
                     code = change.apply(code);
                 }
