@@ -21,7 +21,8 @@ class BrokenOverloadTest {
     void aLeakOfSlowRequestsIsCaught() {
         DefectAssertions.in(Focus.SLOW_CLIENTS)
                 .by(Invariant.LEDGER_BALANCED)
-                .isCaught(Defect.changes("request.connection.RequestAdmission.closed", RequestDefects.KeepsBorrowedMemory.class));
+                .isCaught(Defect.changes(
+                        "request.connection.RequestAdmission.closed", RequestDefects.KeepsBorrowedMemory.class));
     }
 
     @Test
@@ -56,7 +57,8 @@ class BrokenOverloadTest {
     void aTreeLimitOfTheSmallestHeapIsCaught() {
         DefectAssertions.in(Focus.FULL_TREE)
                 .by(Invariant.MINORITY_HARMLESS)
-                .isCaught(Defect.changes("zab.leader.MemberTreeLimits.isQuorumFor", LeaderDefects.SmallestHeapDecides.class));
+                .isCaught(Defect.changes(
+                        "zab.leader.MemberTreeLimits.isQuorumFor", LeaderDefects.SmallestHeapDecides.class));
     }
 
     @Test

@@ -62,9 +62,11 @@ public final class Defect {
         ClassReloadingStrategy strategy = ClassReloadingStrategy.fromInstalledAgent();
         try {
             changes.forEach((type, some) -> {
-                // A loaded class cannot gain a method, such as a bridge to a default method of a package-private interface.
-                DynamicType.Builder<?> code =
-                        new ByteBuddy().with(VisibilityBridgeStrategy.Default.NEVER).redefine(type);
+                // A loaded class cannot gain a method, such as a bridge to a default method of a package-private
+                // interface.
+                DynamicType.Builder<?> code = new ByteBuddy()
+                        .with(VisibilityBridgeStrategy.Default.NEVER)
+                        .redefine(type);
                 for (UnaryOperator<DynamicType.Builder<?>> change : some) {
                     code = change.apply(code);
                 }

@@ -16,7 +16,8 @@ class MixedVariantsTest {
         DefectAssertions.in(Focus.MIXED_LOAD)
                 .by(Invariant.PEER_UNHARMED)
                 .isCaught(Defect.changes(
-                                "zab.leader.LeaderSynchronization.sendNewLeader", LeaderDefects.ProposalsBeforeUpToDate.class)
+                                "zab.leader.LeaderSynchronization.sendNewLeader",
+                                LeaderDefects.ProposalsBeforeUpToDate.class)
                         .and(Defect.changes("zab.leader.LearnerLinks.propose", LeaderDefects.ToldTooEarly.class))
                         .and(Defect.changes("zab.leader.LearnerLinks.committed", LeaderDefects.CommittedTooEarly.class))
                         .and(Defect.changes(

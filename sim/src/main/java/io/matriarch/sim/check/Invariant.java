@@ -90,7 +90,8 @@ public enum Invariant {
     SESSION_KEPT("CLIENT-10.1: a hanging disk alone does not expire the session of an active client"),
     PROGRESS("ZAB-18.44 to ZAB-18.46, ELECTION-8.15: a healthy, connected quorum commits within a bounded time"),
     LEDGER_BALANCED("ADR 14: when the clients have left, their requests, responses, events and watches hold no memory"),
-    NO_EVENT_MISSED("ADR 14: a connected client gets every event, and an evicted one that could miss any loses its session"),
+    NO_EVENT_MISSED(
+            "ADR 14: a connected client gets every event, and an evicted one that could miss any loses its session"),
     BOUNDED_DELAY("ADR 14: a request gets its response within the session timeout, or its connection is closed"),
     MINORITY_HARMLESS("ADR 14: servers that the quorum does not need lower neither the commit rate nor the tree limit"),
     QUOTA_ENFORCED("CLIENT-14: a create is rejected exactly if it exceeds a hard quota"),

@@ -38,7 +38,8 @@ final class BulkLoad {
             int ticks = random.pick(List.of(2, 4, 10, 20));
             SimClient client = world.newClient(node, ticks * world.plan().tickMillis(), false);
             clients.add(client);
-            client.start(new BulkWorkload(node, isWriter ? BulkWorkload.Role.WRITER : reading, random.fork("bulk " + i)));
+            client.start(
+                    new BulkWorkload(node, isWriter ? BulkWorkload.Role.WRITER : reading, random.fork("bulk " + i)));
             keepOn(host, client);
             sendBursts(client, (isWriter ? 400 + 400L * writers : 1_000) * MILLI);
             if (areSlow && i > 0) {

@@ -130,7 +130,9 @@ public enum Focus {
         Focus focus = of(seed);
         int half = SOMETIMES_SMALL.size() / 2;
         int first = Math.floorMod(Math.floorDiv(seed, ROTATION), 2) * half;
-        return focus != null && (focus.isOfOverload() || SOMETIMES_SMALL.subList(first, first + half).contains(focus));
+        return focus != null
+                && (focus.isOfOverload()
+                        || SOMETIMES_SMALL.subList(first, first + half).contains(focus));
     }
 
     boolean isOfOverload() {

@@ -86,7 +86,8 @@ final class OverloadMonitor {
         int smallerSid = world.heaps().smallerSid();
         // One of the leader's followers may be the smaller server.
         boolean isUsualQuorum = smallerSid == 0
-                || (host.sid() != smallerSid && status.syncedFollowers() > world.plan().voters() / 2);
+                || (host.sid() != smallerSid
+                        && status.syncedFollowers() > world.plan().voters() / 2);
         long proposedBytes = (1L + status.outstandingProposals()) * BulkWorkload.MAX_VALUE_BYTES;
         long treeBytes = process.tree().heapBytes();
         if (isUsualQuorum && treeBytes + proposedBytes < heapBytes / 5) {

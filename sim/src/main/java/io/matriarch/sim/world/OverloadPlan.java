@@ -24,7 +24,9 @@ final class OverloadPlan {
     static WorldPlan of(WorldPlan plan, boolean isSteady) {
         ReplicationConfig drawn = plan.replication();
         ReplicationConfig replication = isSteady
-                ? ReplicationConfig.DEFAULT.withWindow(drawn.windowEntries(), drawn.snapshotSizeFactor()).withPieceBytes(PIECE_BYTES)
+                ? ReplicationConfig.DEFAULT
+                        .withWindow(drawn.windowEntries(), drawn.snapshotSizeFactor())
+                        .withPieceBytes(PIECE_BYTES)
                 : drawn.withMaxTxnBytes(ReplicationConfig.DEFAULT.maxTxnBytes());
         int sessionTicks = plan.sessionTimeoutMillis() / plan.tickMillis();
         int tickMillis = isSteady ? TICK_MILLIS : plan.tickMillis();

@@ -46,7 +46,8 @@ final class RequestReader {
 
     void admit() {
         if (stage != Stage.WAITING) {
-            throw new InvariantViolation(Invariant.LEDGER_BALANCED, "a request on " + id + " is admitted, but it is " + stage);
+            throw new InvariantViolation(
+                    Invariant.LEDGER_BALANCED, "a request on " + id + " is admitted, but it is " + stage);
         }
         stage = Stage.ADMITTED;
         process.after(0, this::read);

@@ -93,7 +93,8 @@ final class SimProcess implements HostedServer {
     /** Returns whether the host stops reading from the leader, as a real one does to bound its backlog. */
     boolean holdsReads() {
         return world.heaps().areSmall()
-                && (peer.isSaturated() || storage.pendingBytes() > peer.buffers().storageLimitBytes());
+                && (peer.isSaturated()
+                        || storage.pendingBytes() > peer.buffers().storageLimitBytes());
     }
 
     /** Returns whether a complete request may be delivered without asking the core. */

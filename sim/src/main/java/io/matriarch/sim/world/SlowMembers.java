@@ -39,7 +39,8 @@ final class SlowMembers {
             after(100 * MILLI, () -> begin(becomesNecessary));
             return;
         }
-        List<SimHost> healthy = new ArrayList<>(world.hosts().subList(0, world.plan().voters()));
+        List<SimHost> healthy =
+                new ArrayList<>(world.hosts().subList(0, world.plan().voters()));
         healthy.remove(leader);
         world.hosts().stream()
                 .filter(host -> host.sid() > world.plan().voters() && random.hits(0.7))
@@ -50,18 +51,20 @@ final class SlowMembers {
         }
         startWriter(leader);
         startWriter(healthy.get(0));
-        after(100 * MILLI, () -> measure(BASELINE_NANOS, baseline -> {
-            slow.forEach(host -> slowDown(host, becomesNecessary));
-            int periods = becomesNecessary ? (int) random.between(1, 2) : 5;
-            measure(periods * BASELINE_NANOS, count -> {
-                requireRate(count, periods * baseline);
-                if (becomesNecessary) {
-                    stop(healthy.subList(world.plan().voters() / 2 - 1, healthy.size()));
-                } else {
-                    rejoinUnderLoad();
-                }
-            });
-        }));
+        after(
+                100 * MILLI,
+                () -> measure(BASELINE_NANOS, baseline -> {
+                    slow.forEach(host -> slowDown(host, becomesNecessary));
+                    int periods = becomesNecessary ? (int) random.between(1, 2) : 5;
+                    measure(periods * BASELINE_NANOS, count -> {
+                        requireRate(count, periods * baseline);
+                        if (becomesNecessary) {
+                            stop(healthy.subList(world.plan().voters() / 2 - 1, healthy.size()));
+                        } else {
+                            rejoinUnderLoad();
+                        }
+                    });
+                }));
     }
 
     /** Lets one server receive slowly in a run with other faults, so that they meet a backlog. No rate is required. */
@@ -136,7 +139,9 @@ final class SlowMembers {
     private void stopWritersOnceRejoined() {
         long zxid = world.observed().history().last();
         after(200 * MILLI, () -> {
-            if (slow.stream().allMatch(host -> World.isServing(host) && host.server().tree().lastApplied().value() >= zxid)) {
+            if (slow.stream()
+                    .allMatch(host -> World.isServing(host)
+                            && host.server().tree().lastApplied().value() >= zxid)) {
                 count("caught up under load");
                 stopWriters();
             } else {

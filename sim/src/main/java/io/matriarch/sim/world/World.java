@@ -118,7 +118,10 @@ public final class World {
             mesh.register(sid, host);
         }
         for (int i = 0; i < plan.clients(); i++) {
-            clients.add(newClient(SimClient.FIRST + i, plan.sessionTimeoutMillis(), plan.sessionRules().hasReadOnly()));
+            clients.add(newClient(
+                    SimClient.FIRST + i,
+                    plan.sessionTimeoutMillis(),
+                    plan.sessionRules().hasReadOnly()));
         }
         this.faultInjector = new RandomFaultInjector(this, random.fork("misfortune"));
         this.stalls = new StallInjector(this, random.fork("stalls"));
@@ -284,7 +287,8 @@ public final class World {
             if (heap.nowNanos() >= deadline) {
                 throw new InvariantViolation(
                         Invariant.PROGRESS,
-                        (isHealed ? "no faults are active, but " : "") + "timed out after " + boundNanos / MILLI + " ms waiting for "
+                        (isHealed ? "no faults are active, but " : "") + "timed out after " + boundNanos / MILLI
+                                + " ms waiting for "
                                 + what
                                 + "; " + describe());
             }

@@ -106,7 +106,8 @@ public final class RequestDefects {
         }
 
         @Advice.OnMethodExit
-        static void end(@Advice.Enter long before, @Advice.FieldValue(value = "borrowedBytes", readOnly = false) long bytes) {
+        static void end(
+                @Advice.Enter long before, @Advice.FieldValue(value = "borrowedBytes", readOnly = false) long bytes) {
             bytes = before;
         }
     }

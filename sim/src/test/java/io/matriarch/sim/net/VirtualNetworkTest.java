@@ -173,7 +173,9 @@ class VirtualNetworkTest {
         heap.runUntil(4 * SECOND);
 
         assertThat(drained).containsExactly(3 * SECOND);
-        assertThat(accepted.received).startsWith(new SendBuffer.Part("large", 50)).endsWith("large", "small");
+        assertThat(accepted.received)
+                .startsWith(new SendBuffer.Part("large", 50))
+                .endsWith("large", "small");
         assertThat(accepted.closed).isEqualTo("done");
     }
 

@@ -52,7 +52,8 @@ final class TransferPacer {
         long nanos = Math.max(latestNanos, timed == null ? 0 : zab.now().nanos() - proposedNanos);
         long longestNanos = Math.min(limitNanos, MAX_PAUSE_COMMITS * nanos);
         if (nanos <= 2 * usualNanos) {
-            pauseNanos = pauseNanos > usualNanos / (SMOOTHING * SMOOTHING) ? pauseNanos * (SMOOTHING - 1) / SMOOTHING : 0;
+            pauseNanos =
+                    pauseNanos > usualNanos / (SMOOTHING * SMOOTHING) ? pauseNanos * (SMOOTHING - 1) / SMOOTHING : 0;
         } else if (pauseNanos < longestNanos) {
             pauseNanos = Math.min(longestNanos, Math.max(2 * pauseNanos, nanos / SMOOTHING));
         } else {

@@ -45,24 +45,24 @@ class TransferPacerTest {
     @Test
     void r36_thePauseGrowsWhileCommitsAreSlow_andEndsWhenTheyRecover() {
         assertThat(pauseMillis(joining)).as("a transfer starts slowly").isPositive();
-assertThat(pauseAfter(50, USUAL_MILLIS + 1)).isZero();
+        assertThat(pauseAfter(50, USUAL_MILLIS + 1)).isZero();
 
-int first = pauseAfter(1, SLOW_MILLIS);
-assertThat(first).isPositive();
-assertThat(pauseAfter(5, SLOW_MILLIS)).isGreaterThan(first).isLessThanOrEqualTo(4 * SLOW_MILLIS);
+        int first = pauseAfter(1, SLOW_MILLIS);
+        assertThat(first).isPositive();
+        assertThat(pauseAfter(5, SLOW_MILLIS)).isGreaterThan(first).isLessThanOrEqualTo(4 * SLOW_MILLIS);
 
-assertThat(pauseAfter(60, USUAL_MILLIS)).isZero();
-}
+        assertThat(pauseAfter(60, USUAL_MILLIS)).isZero();
+    }
 
-/** Transfers windows with one commit before each, and returns the last pause. */
-private int pauseAfter(int windows, int commitMillis) {
-int millis = 0;
-for (int i = 0; i < windows; i++) {
-commitIn(commitMillis, 1);
-millis = pauseMillis(joining);
-}
-return millis;
-}
+    /** Transfers windows with one commit before each, and returns the last pause. */
+    private int pauseAfter(int windows, int commitMillis) {
+        int millis = 0;
+        for (int i = 0; i < windows; i++) {
+            commitIn(commitMillis, 1);
+            millis = pauseMillis(joining);
+        }
+        return millis;
+    }
 
     @Test
     void r36_pausesThatDoNotHelpEnd() {

@@ -5,13 +5,6 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.core.zab.Limits;
-import io.matriarch.core.zab.leader.ActiveLearner;
-import io.matriarch.core.zab.leader.Leader;
-import io.matriarch.core.zab.leader.LeaderConfirmationQueue;
-import io.matriarch.core.zab.leader.LearnerLink;
-import io.matriarch.core.zab.leader.LearnerLinks;
-import io.matriarch.core.zab.leader.LearnerState;
-import io.matriarch.core.zab.leader.LinkHeartbeats;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Zxid;
@@ -158,7 +151,8 @@ public final class LeaderDefects {
     public static final class SkipsTheLog {
         @Advice.OnMethodEnter
         static void begin(
-                @Advice.FieldValue("history") History history, @Advice.Argument(value = 0, readOnly = false) Zxid after) {
+                @Advice.FieldValue("history") History history,
+                @Advice.Argument(value = 0, readOnly = false) Zxid after) {
             if (history.recentCommits().base().isAfter(after)) {
                 after = history.recentCommits().base();
             }
