@@ -107,8 +107,7 @@ public final class ConnectionTimeouts {
             String reason = reason(now, link, isServed);
             if (reason != null) {
                 connections.close(link, reason);
-            } else if (isServed
-                    && link.hasSession()
+            } else if (link.hasSession()
                     && connections.admission().hasRequest(link)
                     && !link.output().unread().isAwaited()) {
                 checkOldestRequest(now, link);
@@ -129,7 +128,7 @@ public final class ConnectionTimeouts {
                     link.sessionId(),
                     now.wallMillis(),
                     out,
-                    () -> "Closing the connection of " + describeWait(link, millis, cause)
+                    () -> "Closing the connection of " + describeWait(now, link, millis, cause)
                             + " The session stays open.");
             connections.close(link, "a request waited longer than its session timeout");
         } else if (millis >= LOGGED_WAIT_MILLIS && cause != null && cause != Overload.COMMIT_DELAYED) {
@@ -138,7 +137,7 @@ public final class ConnectionTimeouts {
                     link.sessionId(),
                     now.wallMillis(),
                     out,
-                    () -> "Delaying " + describeWait(link, millis, cause));
+                    () -> "Delaying " + describeWait(now, link, millis, cause));
         }
     }
 
@@ -154,9 +153,11 @@ public final class ConnectionTimeouts {
                 : null;
     }
 
-    private String describeWait(ClientConnection link, long millis, @Nullable Overload cause) {
+    private String describeWait(Now now, ClientConnection link, long millis, @Nullable Overload cause) {
         String awaited = "the rest of its bytes, or the check of its credentials.";
-        if (cause == Overload.COMMIT_DELAYED) {
+        if (!serving.serves(now, link)) {
+awaited = "a leader with a quorum.";
+} else if (cause == Overload.COMMIT_DELAYED) {
             awaited = "a commit. The leader's log names the slow server.";
         } else if (cause == Overload.RESPONSE_DELAYED) {
             awaited = "the large responses of other clients. Check their network, or raise -Xmx.";

@@ -47,6 +47,19 @@ class RequestDeadlineTest {
     }
 
     @Test
+    void theDeadlineAlsoRunsWithoutALeader() {
+        Sender writer = host.connect(Senders.write(0), 1);
+        host.commits = false;
+        runWithPings(writer, TIMEOUT - 1_000);
+
+        host.server.clientService.handOver(host.server.now(), "another server leads");
+        runWithPings(writer, 2_000);
+
+        assertThat(host.ledger.overload().count(Overload.DEADLINE_EXCEEDED)).isOne();
+        assertThat(host.warnings).singleElement().asString().contains("a leader");
+    }
+
+    @Test
     void eachResponseRestartsTheDeadline() {
         Sender writer = host.connect(Senders.write(0), 4);
         host.commits = false;
