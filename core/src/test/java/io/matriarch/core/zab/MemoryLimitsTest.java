@@ -158,7 +158,7 @@ class MemoryLimitsTest {
         ScriptedLeader capable = capableLeaderOf(new PeerFixture(1, 3).with(BUDGET));
 
         assertThat(reportsTo(zooKeeper)).isEmpty();
-        assertThat(reportsTo(capable)).containsExactly(new TreeLimit(new ServerId(1), LIMIT));
+        assertThat(reportsTo(capable)).containsExactly(new TreeLimit(new ServerId(1), LIMIT, BUDGET.usableBytes()));
     }
 
     // --- other limits --------------------------------------------------------------------------------------------

@@ -12,13 +12,19 @@ import org.jspecify.annotations.Nullable;
  * A leader responds with the size of its tree if the learner is too small for it.
  *
  * <pre>
- * serverid long | limitBytes long
+ * serverid long | limitBytes long | optional: usableBytes long
  * </pre>
  *
  * @param sid the sender; an observer master of an earlier release forwards the packets of its observers
  * @param limitBytes the limit on the tree's estimated heap use, at least 1; Long.MAX_VALUE for none
+ * @param usableBytes the sender's usable heap, which no tree can exceed; Long.MAX_VALUE if it is unknown
  */
-public record TreeLimit(ServerId sid, long limitBytes) {
+public record TreeLimit(ServerId sid, long limitBytes, long usableBytes) {
+    /** A limit without the size of the heap, as earlier releases send it. */
+    public TreeLimit(ServerId sid, long limitBytes) {
+        this(sid, limitBytes, Long.MAX_VALUE);
+    }
+
     /** Rejects a limit that is not positive. */
     public TreeLimit {
         if (limitBytes < 1) {
@@ -34,14 +40,17 @@ public record TreeLimit(ServerId sid, long limitBytes) {
     public static TreeLimit decode(@Nullable Bytes data) {
         JuteReader in = new JuteReader(data == null ? Bytes.EMPTY : data);
         ServerId sid = new ServerId(in.readLong());
-        return new TreeLimit(sid, in.readLong());
+        return new TreeLimit(sid, in.readLong(), in.remaining() < Long.BYTES ? Long.MAX_VALUE : in.readLong());
     }
 
     /** The whole packet. */
     public QuorumPacket packet() {
-        JuteWriter out = new JuteWriter(2 * Long.BYTES);
+        JuteWriter out = new JuteWriter(3 * Long.BYTES);
         out.writeLong(sid.value());
         out.writeLong(limitBytes);
+if (usableBytes != Long.MAX_VALUE) {
+out.writeLong(usableBytes);
+}
         return new QuorumPacket(PacketType.TREELIMIT, -1, out.toBytes(), null);
     }
 }

@@ -49,6 +49,8 @@ final class LearnerLink {
     long acceptedEpoch;
     /** The largest tree that the learner can hold, as it last reported. */
     long treeLimitBytes = MemoryBudget.NO_LIMIT;
+    /** The size of a tree with which the learner certainly runs out of memory. */
+long usableBytes = MemoryBudget.NO_LIMIT;
     /** The last ping round before the learner connected; Long.MAX_VALUE until the next one starts. */
     long roundBefore = Long.MAX_VALUE;
 

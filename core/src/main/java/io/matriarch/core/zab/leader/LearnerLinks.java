@@ -333,6 +333,7 @@ final class LearnerLinks {
             TreeLimit limit = TreeLimit.decode(packet.data());
             if (limit.sid().equals(link.sid)) {
                 link.treeLimitBytes = limit.limitBytes();
+link.usableBytes = limit.usableBytes();
                 server.treeLimitReported();
             }
         } else if (state == LearnerState.Greeting.AWAITING_ACKEPOCH) {

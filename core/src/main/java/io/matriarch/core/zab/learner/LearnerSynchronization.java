@@ -222,7 +222,7 @@ final class LearnerSynchronization {
         }
         if (leaderSupports(Capabilities.LIMITS_TREE)) {
             packets.send(
-                    link, new TreeLimit(zab.self(), history.memory().ledger().treeLimitBytes()).packet());
+                    link, MemoryReports.treeLimit(zab));
         }
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
         isUnverified = zab.isHistoryUnshared() && history.identity().isLeaderUnverified() && !leaderEnsemble.isKnown();

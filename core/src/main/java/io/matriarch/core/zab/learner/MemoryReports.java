@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.learner;
 
+import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.PacketType;
@@ -24,11 +26,16 @@ final class MemoryReports {
         this.limitBytes = zab.history().memory().ledger().treeLimitBytes(); // as reported in discovery
     }
 
-    void reportTreeLimit() {
+    static QuorumPacket treeLimit(ZabContext zab) {
+MemoryLimits memory = zab.history().memory();
+return new TreeLimit(zab.self(), memory.ledger().treeLimitBytes(), memory.budget().usableBytes()).packet();
+}
+
+void reportTreeLimit() {
         long current = zab.history().memory().ledger().treeLimitBytes();
         if (Math.abs(current - limitBytes) > limitBytes / LIMIT_STEPS) {
             limitBytes = current;
-            zab.packets().send(link, new TreeLimit(zab.self(), current).packet());
+            zab.packets().send(link, treeLimit(zab));
         }
     }
 
