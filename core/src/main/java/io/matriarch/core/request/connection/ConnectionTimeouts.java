@@ -105,11 +105,14 @@ public final class ConnectionTimeouts {
                 sessions.recordActivity(now, link);
             }
             String reason = reason(now, link, isServed);
+            boolean hasRequest = link.hasSession() && connections.admission().hasRequest(link);
             if (reason != null) {
+                if (hasRequest && !isServed) {
+                    // One line is enough, because all connections end for the same cause.
+                    reportDeadline(now, link, 0);
+                }
                 connections.close(link, reason);
-            } else if (link.hasSession()
-                    && connections.admission().hasRequest(link)
-                    && !link.output().unread().isAwaited()) {
+            } else if (hasRequest && !link.output().unread().isAwaited()) {
                 checkOldestRequest(now, link);
             }
         }
@@ -123,13 +126,7 @@ public final class ConnectionTimeouts {
         long millis = now.millisSince(link.timers().waitingSinceNanos);
         Overload cause = causeOfWait(link);
         if (millis > link.timeoutMillis()) {
-            overload.add(
-                    Overload.DEADLINE_EXCEEDED,
-                    link.sessionId(),
-                    now.wallMillis(),
-                    out,
-                    () -> "Closing the connection of " + describeWait(now, link, millis, cause)
-                            + " The session stays open.");
+            reportDeadline(now, link, link.sessionId());
             connections.close(link, "a request waited longer than its session timeout");
         } else if (millis >= LOGGED_WAIT_MILLIS && cause != null && cause != Overload.COMMIT_DELAYED) {
             overload.log(
@@ -137,7 +134,7 @@ public final class ConnectionTimeouts {
                     link.sessionId(),
                     now.wallMillis(),
                     out,
-                    () -> "Delaying " + describeWait(now, link, millis, cause));
+                    () -> "Delaying " + describeWait(now, link));
         }
     }
 
@@ -153,7 +150,13 @@ public final class ConnectionTimeouts {
                 : null;
     }
 
-    private String describeWait(Now now, ClientConnection link, long millis, @Nullable Overload cause) {
+    private void reportDeadline(Now now, ClientConnection link, long subject) {
+overload.add(Overload.DEADLINE_EXCEEDED, subject, now.wallMillis(), out, () -> "Closing the connection of " + describeWait(now, link) + " The session stays open.");
+}
+
+private String describeWait(Now now, ClientConnection link) {
+long millis = now.millisSince(link.timers().waitingSinceNanos);
+Overload cause = causeOfWait(link);
         String awaited = "the rest of its bytes, or the check of its credentials.";
         if (!serving.serves(now, link)) {
 awaited = "a leader with a quorum.";

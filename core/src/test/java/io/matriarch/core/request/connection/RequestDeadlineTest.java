@@ -60,6 +60,17 @@ class RequestDeadlineTest {
     }
 
     @Test
+    void connectionsThatCloseEarlierWithoutALeaderAreCounted_andLoggedOnce() {
+        host.connect(2, Senders.write(0), 1);
+        host.server.clientService.suspend(host.server.now(), "the leader was lost");
+
+        host.run(TIMEOUT / 2);
+
+        assertThat(host.ledger.overload().count(Overload.DEADLINE_EXCEEDED)).isEqualTo(2);
+        assertThat(host.warnings).singleElement().asString().contains("a leader");
+    }
+
+    @Test
     void eachResponseRestartsTheDeadline() {
         Sender writer = host.connect(Senders.write(0), 4);
         host.commits = false;

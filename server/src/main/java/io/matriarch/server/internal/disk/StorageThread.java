@@ -282,7 +282,8 @@ public final class StorageThread {
     /** No write is acknowledged during an fsync. After several ticks, the server loses its leader or its followers. */
     private void warnOfSlowFsync(long millis) {
         warn("forcing the log took " + millis + " ms, more than fsync.warningthresholdms=" + slowForceMillis
-                + ": fsync is slow, and every write waits for it; put dataLogDir on a dedicated disk");
+                + ": fsync is slow, which delays writes unless a quorum of other servers is faster;"
+ + " put dataLogDir on a dedicated disk");
     }
 
     private void warn(String text) {
