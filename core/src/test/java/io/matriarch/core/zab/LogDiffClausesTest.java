@@ -108,6 +108,25 @@ class LogDiffClausesTest {
     }
 
     @Test
+    void aBackupGetsEveryTransactionThatTheLogHas() {
+        MemoryDisk disk = new MemoryDisk()
+                .epochs(1, 1)
+                .log(both(entries(1, 1, 1), List.of(large(2), large(3)), entries(1, 4, ENTRIES)));
+        PeerFixture small = new PeerFixture(3, 3, disk).with(WINDOW).with(new MemoryBudget(1L << 30, 1_000_000));
+        small.leadsWith(2);
+
+        ScriptedLearner backup = small.learner(1_000_000_000)
+                .withoutEnsembleId()
+                .ofObservers()
+                .followerInfo(1)
+                .ackEpoch(-1, z(1, 1))
+                .readsAll();
+
+        assertThat(backup.packets(PacketType.PROPOSAL)).hasSize(ENTRIES - 1);
+        assertThat(small.effects(Effect.ReadLog.class)).allMatch(read -> read.sizeFactor() == 0);
+    }
+
+    @Test
     void aDiffThatCostTheQuorumIsNotTriedAgainInTheNextEpoch() {
         leader.elected().disk().loseLogFrom(z(1, TRIMMED - 1));
         ScriptedLearner first = leader.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));

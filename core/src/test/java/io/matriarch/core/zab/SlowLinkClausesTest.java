@@ -87,6 +87,46 @@ class SlowLinkClausesTest {
         assertThat(client.answers()).containsExactly("1 0");
     }
 
+    @Test
+    void r33_noSessionExpiresWhileTheLeaderCannotServeIt() {
+        List<ScriptedLearner> followers = led();
+        ScriptedLearner slow = followers.get(0);
+        slow.forwards(1L << 56, 0, new Request.CreateSession(600)).ack(Zxid.of(1, 1));
+        for (int i = 0; i < 20; i++) {
+            leader.afterMillis(50);
+            slow.sends(PacketType.KEEPALIVE, RECEIVING, null).echoes(0);
+        }
+
+        respondsFor(slow, 500);
+        assertThat(leader.status().lastLogged()).isEqualTo(Zxid.of(1, 1));
+        respondsFor(slow, 300);
+        assertThat(leader.status().lastLogged()).isEqualTo(Zxid.of(1, 2));
+    }
+
+    private void respondsFor(ScriptedLearner learner, int millis) {
+        for (int passed = 0; passed < millis; passed += 25) {
+            leader.afterMillis(25);
+            learner.echoesLast();
+        }
+    }
+
+    @Test
+    void aReconnectRenewsItsSessionBeforeASlowQuorumConfirmsIt() {
+        PeerFixture server = new PeerFixture(3, 3);
+        ScriptedLearner slow = server.leadsWith(2).get(0);
+        ScriptedLearner observer = server.learner(4).ofObservers().synchronizes(0, 0, Zxid.ZERO);
+        slow.forwards(1L << 56, 0, new Request.CreateSession(600)).ack(Zxid.of(1, 1));
+
+        for (int i = 0; i < 10; i++) {
+            server.afterMillis(100);
+            slow.echoes(0);
+            observer.revalidates(1L << 56, 600);
+        }
+
+        assertThat(server.status().isServing()).isTrue();
+        assertThat(server.status().lastLogged()).isEqualTo(Zxid.of(1, 1));
+    }
+
     /** The follower's heartbeat responses wait behind a large request that it forwards. */
     @Test
     void r33_bytesFromAFollowerKeepTheLeaderUntilTheyStop() {

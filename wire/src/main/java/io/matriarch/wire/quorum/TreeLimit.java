@@ -48,9 +48,9 @@ public record TreeLimit(ServerId sid, long limitBytes, long usableBytes) {
         JuteWriter out = new JuteWriter(3 * Long.BYTES);
         out.writeLong(sid.value());
         out.writeLong(limitBytes);
-if (usableBytes != Long.MAX_VALUE) {
-out.writeLong(usableBytes);
-}
+        if (usableBytes != Long.MAX_VALUE) {
+            out.writeLong(usableBytes);
+        }
         return new QuorumPacket(PacketType.TREELIMIT, -1, out.toBytes(), null);
     }
 }

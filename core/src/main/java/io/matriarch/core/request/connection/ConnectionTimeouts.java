@@ -129,12 +129,7 @@ public final class ConnectionTimeouts {
             reportDeadline(now, link, link.sessionId());
             connections.close(link, "a request waited longer than its session timeout");
         } else if (millis >= LOGGED_WAIT_MILLIS && cause != null && cause != Overload.COMMIT_DELAYED) {
-            overload.log(
-                    cause,
-                    link.sessionId(),
-                    now.wallMillis(),
-                    out,
-                    () -> "Delaying " + describeWait(now, link));
+            overload.log(cause, link.sessionId(), now.wallMillis(), out, () -> "Delaying " + describeWait(now, link));
         }
     }
 
@@ -151,16 +146,21 @@ public final class ConnectionTimeouts {
     }
 
     private void reportDeadline(Now now, ClientConnection link, long subject) {
-overload.add(Overload.DEADLINE_EXCEEDED, subject, now.wallMillis(), out, () -> "Closing the connection of " + describeWait(now, link) + " The session stays open.");
-}
+        overload.add(
+                Overload.DEADLINE_EXCEEDED,
+                subject,
+                now.wallMillis(),
+                out,
+                () -> "Closing the connection of " + describeWait(now, link) + " The session stays open.");
+    }
 
-private String describeWait(Now now, ClientConnection link) {
-long millis = now.millisSince(link.timers().waitingSinceNanos);
-Overload cause = causeOfWait(link);
+    private String describeWait(Now now, ClientConnection link) {
+        long millis = now.millisSince(link.timers().waitingSinceNanos);
+        Overload cause = causeOfWait(link);
         String awaited = "the rest of its bytes, or the check of its credentials.";
         if (!serving.serves(now, link)) {
-awaited = "a leader with a quorum.";
-} else if (cause == Overload.COMMIT_DELAYED) {
+            awaited = "a leader with a quorum.";
+        } else if (cause == Overload.COMMIT_DELAYED) {
             awaited = "a commit. The leader's log names the slow server.";
         } else if (cause == Overload.RESPONSE_DELAYED) {
             awaited = "the large responses of other clients. Check their network, or raise -Xmx.";

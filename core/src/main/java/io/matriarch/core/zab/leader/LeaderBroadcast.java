@@ -55,6 +55,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     private @Nullable EpochRollOver rollOver;
     private long nextQuorumCheckNanos;
+    /** When this leader last had its lease, or renewed all sessions for lack of it. */
+    private long sessionsServedNanos;
+
     private boolean isRetired;
 
     LeaderBroadcast(
@@ -149,6 +152,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         }
         lease.renew();
         zab.clientService().serve(now, requests);
+        sessionsServedNanos = now.nanos();
     }
 
     private void closeSession(long sessionId) {
@@ -430,6 +434,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 return;
             }
         }
+        renewSessionsWithoutLease(now);
         if (!proposer.isHolding()) {
             // Expire nothing while proposals are held. The session would be rejected before its closeSession could be
             // proposed.
@@ -439,6 +444,16 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             sessions.expired(now).forEach(this::closeSession);
         }
         removals.timePassed(now);
+    }
+
+    /** Without its lease, the leader holds the pings of its clients and refuses their reconnects, so their silence proves nothing. */
+    private void renewSessionsWithoutLease(Now now) {
+        if (!lease.isExpired(now)) {
+            sessionsServedNanos = now.nanos();
+        } else if (now.millisSince(sessionsServedNanos) >= zab.limits().tickMillis()) {
+            sessionsServedNanos = now.nanos();
+            zab.history().tree().sessions().keySet().forEach(id -> sessions.touch(now, id));
+        }
     }
 
     long deadlineNanos() {

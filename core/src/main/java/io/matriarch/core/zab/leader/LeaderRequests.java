@@ -150,6 +150,10 @@ final class LeaderRequests implements Upstream {
      */
     private void revalidate(
             @Nullable LearnerLink link, Revalidation asked, ServerId through, Consumer<Boolean> answer) {
+        if (asked.sessionId() != LeaseWait.SESSION_ID) {
+            // The client is alive, however long the quorum takes.
+            sessions.touch(clock.now(), asked.sessionId());
+        }
         Runnable last = () -> answer.accept(resume(asked, through));
         Runnable take = () -> {
             resume(asked, through);

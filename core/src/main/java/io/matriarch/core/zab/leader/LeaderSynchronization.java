@@ -108,9 +108,13 @@ final class LeaderSynchronization {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             finish(link, sync, "TRUNC");
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
+            boolean needsAll = link.isBackup(membership) && learner.logEnd().isAfter(Zxid.ZERO);
             link.feed
                     .reader()
-                    .openLog(learner.logEnd(), fromLog.upTo(), history.config().snapshotSizeFactor());
+                    .openLog(
+                            learner.logEnd(),
+                            fromLog.upTo(),
+                            needsAll ? 0 : history.config().snapshotSizeFactor());
         } else {
             beginSnapshot(link, sync);
         }
@@ -204,7 +208,7 @@ final class LeaderSynchronization {
             abandonLog(link, "the log could not be read to the end");
         } else if (!link.isActive()
                 && !link.has(Capabilities.SLOWS_DOWN)
-                && exceedsHeap(read.entries(), link.feed.sentBytes())) {
+                && exceedsHeap(link, read.entries(), link.feed.sentBytes())) {
             abandonLog(link, "the missing part of the log exceeds this server's tree limit");
         } else {
             link.feed.advance();
@@ -217,7 +221,7 @@ final class LeaderSynchronization {
         long diffBytes = expectedBytes(read.entries());
         if (read.progress() == Event.LogRead.Progress.UNAVAILABLE
                 || prefersSnapshot(link, diffBytes)
-                || exceedsHeap(read.entries(), diffBytes)
+                || exceedsHeap(link, read.entries(), diffBytes)
                 || (isSearching && isSearchOverdue(link, sync))) {
             link.feed.reader().reset();
             beginSnapshot(link, sync);
@@ -230,9 +234,10 @@ final class LeaderSynchronization {
     }
 
     /** Whether a DIFF of entries like {@code sample} is too large for ZooKeeper and older releases, which buffer all of it. */
-    private boolean exceedsHeap(List<LogEntry> sample, long diffBytes) {
+    private boolean exceedsHeap(LearnerLink link, List<LogEntry> sample, long diffBytes) {
         long entryBytes = Math.max(1, bytesOf(sample) / Math.max(1, sample.size()));
         return !sample.isEmpty()
+                && !link.isBackup(membership)
                 && diffBytes / entryBytes * (PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entryBytes))
                         > history.memory().treeLimitBytes();
     }

@@ -50,7 +50,7 @@ final class LearnerLink {
     /** The largest tree that the learner can hold, as it last reported. */
     long treeLimitBytes = MemoryBudget.NO_LIMIT;
     /** The size of a tree with which the learner certainly runs out of memory. */
-long usableBytes = MemoryBudget.NO_LIMIT;
+    long usableBytes = MemoryBudget.NO_LIMIT;
     /** The last ping round before the learner connected; Long.MAX_VALUE until the next one starts. */
     long roundBefore = Long.MAX_VALUE;
 
@@ -164,13 +164,18 @@ long usableBytes = MemoryBudget.NO_LIMIT;
         return isObserver && membership.lastSeen().member(sid) == null;
     }
 
+    /** Whether this is one of Matriarch's tools, which stores a DIFF of any length as it arrives. */
+    boolean isBackup(Membership membership) {
+        return isTool(membership) && has(Capabilities.IDENTIFIES);
+    }
+
     /** Whether SYNC must reach this learner at its exact position among the commits ({@link SyncOrder}). */
     boolean keepsOrderOfSyncs() {
         return !has(Capabilities.CUMULATIVE);
     }
 
-    String describe() {
-        return who() + " at " + address;
+    String describe(Membership membership) {
+        return (isTool(membership) ? "a backup or another unlisted observer" : who()) + " at " + address;
     }
 
     String who() {

@@ -199,7 +199,7 @@ final class LearnerLinks {
                         link.sid.value(),
                         clock.now().wallMillis(),
                         out,
-                        () -> action + link.describe() + ", the slowest peer: " + reason
+                        () -> action + link.describe(membership) + ", the slowest peer: " + reason
                                 + ". It rejoins when it can keep up. Check its CPU, disk and network.");
         drop(link, reason);
     }
@@ -333,7 +333,7 @@ final class LearnerLinks {
             TreeLimit limit = TreeLimit.decode(packet.data());
             if (limit.sid().equals(link.sid)) {
                 link.treeLimitBytes = limit.limitBytes();
-link.usableBytes = limit.usableBytes();
+                link.usableBytes = limit.usableBytes();
                 server.treeLimitReported();
             }
         } else if (state == LearnerState.Greeting.AWAITING_ACKEPOCH) {

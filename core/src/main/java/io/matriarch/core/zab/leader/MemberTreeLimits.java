@@ -55,7 +55,10 @@ final class MemberTreeLimits {
 
     /** A voter that the quorum needs is tried if it has any chance, because a setting or its clients may have lowered its limit. */
     boolean mustStayOut(LearnerLink link) {
-        return isTooSmall(link) && (link.isObserver || zab.history().tree().heapBytes() >= link.usableBytes || links.isQuorumWith(follower -> !isTooSmall(follower.link)));
+        return isTooSmall(link)
+                && (link.isObserver
+                        || zab.history().tree().heapBytes() >= link.usableBytes
+                        || links.isQuorumWith(follower -> !isTooSmall(follower.link)));
     }
 
     /** Disconnects the learners that the tree has outgrown. Called after each commit. */

@@ -73,7 +73,7 @@ final class ReplicationLag {
             zab.report(
                     Overload.LEARNER_BEHIND,
                     link.sid.value(),
-                    () -> "Replication to " + link.describe() + " is at least " + millis
+                    () -> "Replication to " + link.describe(zab.membership()) + " is at least " + millis
                             + " ms behind. Writes wait for it only if the quorum needs it. Check its CPU, disk and network.");
         }
     }

@@ -221,8 +221,7 @@ final class LearnerSynchronization {
             return;
         }
         if (leaderSupports(Capabilities.LIMITS_TREE)) {
-            packets.send(
-                    link, MemoryReports.treeLimit(zab));
+            packets.send(link, MemoryReports.treeLimit(zab));
         }
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
         isUnverified = zab.isHistoryUnshared() && history.identity().isLeaderUnverified() && !leaderEnsemble.isKnown();

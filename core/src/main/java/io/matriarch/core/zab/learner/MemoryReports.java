@@ -1,10 +1,10 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
 
 /** Reports changes of a serving learner's tree limit, and whether its snapshot is behind, to the leader. */
@@ -27,11 +27,15 @@ final class MemoryReports {
     }
 
     static QuorumPacket treeLimit(ZabContext zab) {
-MemoryLimits memory = zab.history().memory();
-return new TreeLimit(zab.self(), memory.ledger().treeLimitBytes(), memory.budget().usableBytes()).packet();
-}
+        MemoryLimits memory = zab.history().memory();
+        return new TreeLimit(
+                        zab.self(),
+                        memory.ledger().treeLimitBytes(),
+                        memory.budget().usableBytes())
+                .packet();
+    }
 
-void reportTreeLimit() {
+    void reportTreeLimit() {
         long current = zab.history().memory().ledger().treeLimitBytes();
         if (Math.abs(current - limitBytes) > limitBytes / LIMIT_STEPS) {
             limitBytes = current;

@@ -109,7 +109,9 @@ class MemberTreeLimitsTest {
         leader.write(1, 2 * SMALL);
         leader.server.crashAndRestart().elected();
         ScriptedLearner small = leader.server.learner(1).ofOursThatLimitsTree();
-        small.followerInfo(2).sends(new TreeLimit(new ServerId(1), SMALL, 2 * SMALL).packet()).ackEpoch(2, z(2, 1));
+        small.followerInfo(2)
+                .sends(new TreeLimit(new ServerId(1), SMALL, 2 * SMALL).packet())
+                .ackEpoch(2, z(2, 1));
 
         leader.server.afterMillis(2 * PeerFixture.TICK);
 
