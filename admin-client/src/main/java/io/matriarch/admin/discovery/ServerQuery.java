@@ -36,11 +36,12 @@ final class ServerQuery {
     private final JsonMapper mapper = new JsonMapper();
     private final Network network;
 
-    /** The parts of the response to {@code peer} that a standalone server sends too. */
+    /** The parts of the response to {@code peer} that are not in {@link PeerAnswer}. */
     private static final class Details {
         final List<String> warnings = new ArrayList<>();
         final Map<String, String> sizes = new TreeMap<>();
         final List<OverloadCount> overload = new ArrayList<>();
+        final List<Long> lagging = new ArrayList<>();
     }
 
     ServerQuery(Network network) {
@@ -152,6 +153,7 @@ final class ServerQuery {
             JsonNode fields = mapper.readTree(answer);
             fields.path("warnings").forEach(warning -> details.warnings.add(warning.asText()));
             fields.path("overload").forEach(count -> addOverload(count.toString(), details));
+            fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong()));
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
@@ -228,7 +230,8 @@ final class ServerQuery {
                 List.copyOf(details.warnings),
                 keeper,
                 tree,
-                List.copyOf(details.overload));
+                List.copyOf(details.overload),
+                List.copyOf(details.lagging));
     }
 
     private ServerReport querySrvr(Address address, @Nullable Long sid, Details details) throws IOException {
@@ -256,7 +259,8 @@ final class ServerQuery {
                 List.copyOf(details.warnings),
                 null,
                 details.sizes.containsKey("znodes") ? tree(details.sizes) : tree(srvrFields, more),
-                List.copyOf(details.overload));
+                List.copyOf(details.overload),
+                List.copyOf(details.lagging));
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param keeper the state of ClickHouse Keeper's extensions, or null if it is not reported
  * @param tree the size of the tree, or null if it is not reported
  * @param overload the causes of overload since the server started; they are not warnings
+ * @param lagging the IDs of the servers that are at least half a tick behind, if this is a Matriarch leader
  */
 public record ServerReport(
         Address address,
@@ -47,7 +48,8 @@ public record ServerReport(
         List<String> warnings,
         @Nullable Keeper keeper,
         @Nullable TreeUsage tree,
-        List<OverloadCount> overload) {
+        List<OverloadCount> overload,
+        List<Long> lagging) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -91,6 +93,7 @@ public record ServerReport(
                 List.of(),
                 null,
                 null,
+                List.of(),
                 List.of());
     }
 
@@ -116,7 +119,8 @@ public record ServerReport(
                 warnings,
                 keeper,
                 tree,
-                overload);
+                overload,
+                lagging);
     }
 
     public boolean isLeading() {

@@ -46,6 +46,11 @@ public record SafeToStop(boolean isSafe, String reason) {
             return new SafeToStop(
                     false, "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
         }
+        if (!ensemble.isQuorum(close.stream()
+                .filter(one -> one.sid() == null || !leader.lagging().contains(one.sid()))
+                .toList())) {
+            return new SafeToStop(false, "too many other voters lag behind the leader by more than half a tick");
+        }
         if (server.failure() != null) {
             return new SafeToStop(
                     true, server.name() + " does not respond, and the other servers have a quorum" + " without it");

@@ -155,7 +155,8 @@ public final class Reports {
                 List.of(),
                 null,
                 null,
-                overload);
+                overload,
+                List.of());
     }
 
     private static Address address(long sid) {

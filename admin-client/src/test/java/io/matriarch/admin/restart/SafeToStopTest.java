@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.wire.election.PeerState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests whether the ensemble keeps its quorum without one server. */
@@ -131,5 +132,33 @@ class SafeToStopTest {
                 null,
                 0,
                 0);
+    }
+
+    @Test
+    void aVoterThatLagsInTimeDoesNotCount() {
+        ServerReport plain = leading(3, ZXID);
+        ServerReport leader = new ServerReport(
+                plain.address(),
+                3L,
+                null,
+                plain.version(),
+                plain.role(),
+                true,
+                plain.epoch(),
+                plain.zxid(),
+                0,
+                null,
+                plain.standing(),
+                0,
+                0,
+                List.of(),
+                null,
+                null,
+                List.of(),
+                List.of(1L));
+        EnsembleReport all = ensemble(following(1, ZXID - 60), following(2, ZXID), leader);
+
+        assertThat(judge(all, 2).isSafe()).isFalse();
+        assertThat(judge(all, 1).isSafe()).isTrue();
     }
 }

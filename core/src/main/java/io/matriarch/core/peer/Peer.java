@@ -275,7 +275,8 @@ public final class Peer {
                 history.memory(),
                 roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null,
                 () -> roles.role().zabRole() instanceof Leader leader ? leader.longestLeaseMillis() : 0,
-                roles.role().zabRole().observerLinks());
+                roles.role().zabRole().observerLinks(),
+                roles.role().zabRole() instanceof Leader leader ? leader.laggingLearners() : List.of());
     }
 
     /** Returns the state of a session, as of the last step, for a test that has blocked it. */

@@ -19,6 +19,7 @@ public final class PeerInspection {
     private final IntSupplier longestLeaseMillis;
 
     private final List<ObserverLink> observers;
+    private final List<Long> lagging;
 
     PeerInspection(
             ClientServiceMetrics clients,
@@ -26,13 +27,15 @@ public final class PeerInspection {
             MemoryLimits memory,
             @Nullable SessionTracker tracker,
             IntSupplier longestLeaseMillis,
-            List<ObserverLink> observers) {
+            List<ObserverLink> observers,
+            List<Long> lagging) {
         this.clients = clients;
         this.tree = tree;
         this.memory = memory;
         this.tracker = tracker;
         this.longestLeaseMillis = longestLeaseMillis;
         this.observers = observers;
+        this.lagging = lagging;
     }
 
     /** Metrics on this server's clients, their watches, and its local sessions. */
@@ -43,6 +46,11 @@ public final class PeerInspection {
     /** The up-to-date observers that are connected to this server. */
     public List<ObserverLink> observers() {
         return observers;
+    }
+
+    /** The IDs of the learners that are at least half a tick behind; empty unless this server is the leader. */
+    public List<Long> lagging() {
+        return lagging;
     }
 
     /** The memory limits in effect. The caller must not modify them. */

@@ -128,6 +128,14 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         return links.observers();
     }
 
+    /** The learners that serve clients, but lack a commit that is at least half a tick old. */
+    public List<Long> laggingLearners() {
+        return links.active().stream()
+                .filter(learner -> learner.isBehind)
+                .map(learner -> learner.link.sid.value())
+                .toList();
+    }
+
     /** The expiration tracker for global sessions; null until the leader is established. */
     public @Nullable SessionTracker sessions() {
         return broadcast == null ? null : broadcast.sessions();

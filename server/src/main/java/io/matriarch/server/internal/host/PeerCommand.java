@@ -92,6 +92,7 @@ final class PeerCommand {
         more.putAll(treeSizes(core));
         more.put("warnings", warnings.active());
         more.put("overload", overload(core));
+        more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }
 
