@@ -73,7 +73,7 @@ public final class PacketType {
 
     /** Matriarch only, F,O to L and echoed: tests the connection during synchronization (ZAB-R31). */
     public static final int KEEPALIVE = 80;
-    /** Matriarch only, F,O to L: the memory pressure of a snapshot takes the place of the zxid (ZAB-R36). */
+    /** Matriarch only, F,O to L: pauses the sender's transactions, or resumes them if the zxid is 0 (ZAB-R36). */
     public static final int SLOWDOWN = 81;
 
     private static final String[] NAMES = {
