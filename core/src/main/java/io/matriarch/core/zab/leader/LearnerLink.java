@@ -175,7 +175,7 @@ final class LearnerLink {
     }
 
     String describe(Membership membership) {
-        return (isTool(membership) ? "a backup or another unlisted observer" : who()) + " at " + address;
+        return who() + (isTool(membership) ? " (a backup or another unlisted observer)" : "") + " at " + address;
     }
 
     String who() {
