@@ -519,7 +519,7 @@ public final class History {
         }
         Zxid floor = floor(isAhead ? upTo : p);
         if (floor != null && floor.epoch() == p.epoch() && canTruncate) {
-            return new SyncPlan.Trunc(floor, between(floor, upTo));
+            return new SyncPlan.Trunc(floor);
         }
         return new SyncPlan.Snap();
     }

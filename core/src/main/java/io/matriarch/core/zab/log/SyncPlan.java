@@ -10,8 +10,8 @@ public sealed interface SyncPlan {
     /** The learner's history is a prefix of the leader's. It receives the missing {@code entries}. */
     record Diff(List<LogEntry> entries) implements SyncPlan {}
 
-    /** The learner truncates its log to {@code to}, a zxid that both servers have, and then receives {@code entries}. */
-    record Trunc(Zxid to, List<LogEntry> entries) implements SyncPlan {}
+    /** The learner truncates its log to {@code to}, a zxid that both servers have, and then receives the later entries. */
+    record Trunc(Zxid to) implements SyncPlan {}
 
     /** A DIFF whose entries up to and including {@code upTo} are read from disk. Falls back to SNAP if they are unavailable. */
     record FromLog(Zxid upTo) implements SyncPlan {}

@@ -104,7 +104,7 @@ class ReplicatedHistoryTest {
     @Test
     void r12_aDivergedLearnerThatCannotTruncateGetsASnapshot() {
         append(entry(4, 1));
-        assertThat(history.planFor(z(4, 2), z(4, 1), true, 5)).isEqualTo(new SyncPlan.Trunc(z(4, 1), List.of()));
+        assertThat(history.planFor(z(4, 2), z(4, 1), true, 5)).isEqualTo(new SyncPlan.Trunc(z(4, 1)));
         assertThat(history.planFor(z(4, 2), z(4, 1), false, 5)).isEqualTo(new SyncPlan.Snap());
     }
 
