@@ -58,7 +58,7 @@ class BrokenSyncTest {
     void newLeaderAheadOfTheHistoryIsCaught() {
         DefectAssertions.in(Focus.LAGGARDS)
                 .by(Invariant.COMMIT_QUORUM, Invariant.PREFIX_CONSISTENCY)
-                .isCaught(Defect.changes("zab.leader.LeaderSynchronization.sendPass", LeaderDefects.HistoryLast.class));
+                .isCaught(Defect.changes("zab.leader.LeaderSynchronization.newPass", LeaderDefects.HistoryLast.class));
     }
 
     /** ZAB-D16, ZOOKEEPER-4306. */

@@ -29,7 +29,7 @@ class MixedVariantsTest {
     void aTruncationOfAnApacheServerIsCaught() {
         DefectAssertions.in(Focus.MIXED_TAILS)
                 .by(Invariant.DIGESTS_AGREE, Invariant.EQUAL_TREES, Invariant.RECOVERY, Invariant.SESSION_ONCE)
-                .isCaught(Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true));
+                .isCaught(Defect.answers("zab.leader.SyncPlanner.canTruncate", true));
     }
 
     /** ZAB-13, ZAB-R27: a SYNC that waits for its proof while commits behind it do not. */

@@ -77,7 +77,7 @@ class ApacheTruncationTest {
 
     @Test
     void toldToCutItKeepsWhatWasNeverCommitted() {
-        Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true).during(() -> {
+        Defect.answers("zab.leader.SyncPlanner.canTruncate", true).during(() -> {
             begin();
             comesBackWithATail();
             world.until(() -> world.isServing(APACHE));

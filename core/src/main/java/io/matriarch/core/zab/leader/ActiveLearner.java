@@ -4,7 +4,6 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an up-to-date learner: UPTODATE has been sent, and it receives the broadcast (ZAB-R6). */
@@ -39,7 +38,7 @@ final class ActiveLearner implements LearnerState {
     ActiveLearner(LearnerLink link, Synchronizing before, Limits limits, Now now) {
         this.link = link;
         this.order = new SyncOrder(link);
-        this.ackedThrough = Objects.requireNonNull(before.pass).through();
+        this.ackedThrough = before.acknowledged().pass().through();
         this.hasShortHeartbeats = limits.heartbeat().isEnabled() && link.has(Capabilities.HEARTBEATS);
         this.heartbeats = new LinkHeartbeats(limits);
         heartbeats.heardSince(

@@ -252,7 +252,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         broadcast = next;
         links.serveBy(next);
         for (LearnerLink link : links.copy()) {
-            if (link.state() instanceof LearnerState.Synchronizing sync && sync.isAcked) {
+            if (link.state() instanceof LearnerState.Synchronizing sync
+                    && sync.stage() instanceof SyncStage.Acknowledged) {
                 next.acknowledgedNewLeader(link);
             }
         }

@@ -6,9 +6,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.request.write.LegacyWriteCompatibility;
 import io.matriarch.core.tree.FrozenTree;
-import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.log.DeferredCommits;
 import io.matriarch.core.zab.log.History;
@@ -21,17 +19,13 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Synchronizes learners with the leader's history: DIFF, TRUNC or SNAP, then NEWLEADER, and finally UPTODATE (ZAB-8). */
+/**
+ * Synchronizes learners with the leader's history: DIFF, TRUNC or SNAP, then NEWLEADER, and finally UPTODATE (ZAB-8). {@link SyncPlanner}
+ * chooses the method, and {@link SyncStage} lists the stages of a transfer.
+ */
 final class LeaderSynchronization {
-    /** The estimated heap overhead of a decoded transaction on a learner, excluding its payload and strings. */
-    private static final int PROPOSAL_BYTES = 300;
-
-    /** A learner needs about as long to install a snapshot as to receive this much. */
-    private static final int INSTALL_BYTES = 4 << 20;
-
     private final ZabContext zab;
     private final History history;
     private final Membership membership;
@@ -39,12 +33,10 @@ final class LeaderSynchronization {
     private final EffectSink out;
     private final LearnerLinks links;
     private final MemberTreeLimits treeLimits;
+    private final SyncPlanner planner;
 
     private long epoch;
     private boolean isEstablished;
-    /** A DIFF from the log up to this zxid failed partway. A retry would fail too, so a learner below it gets SNAP. */
-    private Zxid logFailedThrough = Zxid.NONE;
-
     private boolean hasWarnedOf34;
 
     LeaderSynchronization(ZabContext zab, LearnerLinks links) {
@@ -55,12 +47,13 @@ final class LeaderSynchronization {
         this.out = zab.out();
         this.links = links;
         this.treeLimits = new MemberTreeLimits(zab, links);
+        this.planner = new SyncPlanner(zab);
     }
 
     /** Sets the epoch that learners are synchronized to. */
     void enter(long next) {
         epoch = next;
-        logFailedThrough = history.hasLogCostQuorum() ? history.lastLogged() : Zxid.NONE;
+        planner.epochEntered();
     }
 
     /** From now on, only committed entries are sent with a COMMIT. Before establishment, the leader's whole history is. */
@@ -92,29 +85,23 @@ final class LeaderSynchronization {
             return;
         }
         Zxid upTo = upTo();
-        SyncPlan plan = planFor(link, learner, upTo);
-        boolean takesSnapshot = plan instanceof SyncPlan.Snap;
-        if (link.isObserver && isAtSyncLimit(takesSnapshot)) {
+        SyncPlan plan = planner.planFor(link, learner.logEnd(), upTo, epoch, isEstablished);
+        if (link.isObserver && isAtSyncLimit(plan instanceof SyncPlan.Snap)) {
             links.drop(link, "too many learners are synchronizing; " + link.who() + " must retry");
             return;
         }
         history.recentCommits().pin();
-        LearnerState.Synchronizing sync = link.becomeSynchronizing(takesSnapshot, history.appliedBytes());
+        LearnerState.Synchronizing sync = link.becomeSynchronizing(history.appliedBytes());
         link.feed.startAfter(plan instanceof SyncPlan.Trunc trunc ? trunc.to() : learner.logEnd());
         if (plan instanceof SyncPlan.Diff) {
             link.send(PacketType.DIFF, upTo.value(), null);
-            finish(link, sync, "DIFF");
+            sendHistory(link, sync, SyncStage.Method.DIFF);
         } else if (plan instanceof SyncPlan.Trunc trunc) {
             link.send(PacketType.TRUNC, trunc.to().value(), null);
-            finish(link, sync, "TRUNC");
+            sendHistory(link, sync, SyncStage.Method.TRUNC);
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
-            boolean needsAll = link.isBackup(membership) && learner.logEnd().isAfter(Zxid.ZERO);
-            link.feed
-                    .reader()
-                    .openLog(
-                            learner.logEnd(),
-                            fromLog.upTo(),
-                            needsAll ? 0 : history.config().snapshotSizeFactor());
+            sync.enter(new SyncStage.SearchingLog());
+            link.feed.reader().openLog(learner.logEnd(), fromLog.upTo(), planner.logSizeFactor(link, learner.logEnd()));
         } else {
             beginSnapshot(link, sync);
         }
@@ -134,61 +121,12 @@ final class LeaderSynchronization {
         out.trace(new TraceEvent.Warning(TraceEvent.Topic.ZAB, text));
     }
 
-    /**
-     * Whether this is a ZooKeeper observer whose ACK of NEWLEADER counts because it is a voter in the pending configuration. It needs SNAP:
-     * it fsyncs a snapshot before that ACK, but logs a DIFF only afterward.
-     */
-    private boolean isCountedZooKeeperObserver(LearnerLink link) {
-        return !isEstablished
-                && link.isObserver
-                && !link.has(Capabilities.TRUNCATES_EXACTLY)
-                && membership.active().isVoter(link.sid);
-    }
-
-    /** Chooses the plan. A ZooKeeper 3.4 learner gets a snapshot if it missed transactions that it cannot apply. */
-    private SyncPlan planFor(LearnerLink link, LearnerState.AwaitingHistory learner, Zxid upTo) {
-        SyncPlan usual = history.planFor(learner.logEnd(), upTo, canTruncate(link), epoch);
-        boolean canFollow = !link.isOf34
-                || (usual instanceof SyncPlan.Diff diff
-                        && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
-        boolean isComparable = !link.isOfUnknownHistory || learner.logEnd().equals(Zxid.ZERO);
-        boolean hasFailed = usual instanceof SyncPlan.FromLog && logFailedThrough.isAfter(learner.logEnd());
-        boolean isTooLong = usual instanceof SyncPlan.Diff diff && prefersSnapshot(link, bytesOf(diff.entries()));
-        return canFollow && isComparable && !hasFailed && !isTooLong && !isCountedZooKeeperObserver(link)
-                ? usual
-                : new SyncPlan.Snap();
-    }
-
-    /** A backup needs every transaction, and {@code snapshotSizeFactor=0} asks for them. */
-    private boolean prefersSnapshot(LearnerLink link, long diffBytes) {
-        return isSnapshotCheaper(history, diffBytes)
-                && !link.isTool(membership)
-                && history.config().snapshotSizeFactor() != 0;
-    }
-
-    static boolean isSnapshotCheaper(History history, long diffBytes) {
-        return diffBytes > history.tree().heapBytes() + INSTALL_BYTES;
-    }
-
-    private static long bytesOf(List<LogEntry> entries) {
-        long bytes = 0;
-        for (LogEntry entry : entries) {
-            bytes += entry.payload().length();
-        }
-        return bytes;
-    }
-
-    /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */
-    private static boolean canTruncate(LearnerLink link) {
-        return link.has(Capabilities.TRUNCATES_EXACTLY);
-    }
-
-    /** ZAB-15: participants count toward the limit, but only observers are rejected. */
+    /** Participants count toward the limit, but only observers are rejected, because no quorum needs them (ZAB-15). */
     private boolean isAtSyncLimit(boolean takesSnapshot) {
         long others = links.all().stream()
                 .filter(link -> link.state() instanceof LearnerState.Synchronizing sync
-                        && !sync.isAcked
-                        && sync.takesSnapshot == takesSnapshot)
+                        && !(sync.stage() instanceof SyncStage.AfterAck)
+                        && sync.stage().isSnapshotInFlight() == takesSnapshot)
                 .count();
         return others >= (takesSnapshot ? observers.maxSnapSyncs() : observers.maxDiffSyncs());
     }
@@ -202,13 +140,12 @@ final class LeaderSynchronization {
             return;
         }
         link.feed.reader().logRead(read);
-        if (link.state() instanceof LearnerState.Synchronizing sync && sync.pass == null) {
+        if (link.state() instanceof LearnerState.Synchronizing sync
+                && sync.stage() instanceof SyncStage.SearchingLog) {
             searched(link, sync, read);
         } else if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
             abandonLog(link, "the log could not be read to the end");
-        } else if (!link.isActive()
-                && !link.has(Capabilities.SLOWS_DOWN)
-                && exceedsHeap(link, read.entries(), link.feed.sentBytes())) {
+        } else if (!link.isActive() && planner.hasOutgrownHeap(link, read.entries())) {
             abandonLog(link, "the missing part of the log exceeds this server's tree limit");
         } else {
             link.feed.advance();
@@ -218,52 +155,22 @@ final class LeaderSynchronization {
     /** Chooses between DIFF and SNAP once the search has found the learner's position. After DIFF, the choice is final. */
     private void searched(LearnerLink link, LearnerState.Synchronizing sync, Event.LogRead read) {
         boolean isSearching = read.entries().isEmpty() && read.progress() == Event.LogRead.Progress.MORE;
-        long diffBytes = expectedBytes(read.entries());
         if (read.progress() == Event.LogRead.Progress.UNAVAILABLE
-                || prefersSnapshot(link, diffBytes)
-                || exceedsHeap(link, read.entries(), diffBytes)
-                || (isSearching && isSearchOverdue(link, sync))) {
+                || planner.isLogTooCostly(link, read.entries(), upTo())
+                || (isSearching && planner.isSearchOverdue(link, sync.heardNanos))) {
             link.feed.reader().reset();
             beginSnapshot(link, sync);
         } else if (isSearching) {
             link.feed.reader().continueLog();
         } else {
             link.send(PacketType.DIFF, upTo().value(), null);
-            finish(link, sync, "DIFF from the log");
+            sendHistory(link, sync, SyncStage.Method.DIFF_FROM_LOG);
         }
-    }
-
-    /** Whether a DIFF of entries like {@code sample} is too large for ZooKeeper and older releases, which buffer all of it. */
-    private boolean exceedsHeap(LearnerLink link, List<LogEntry> sample, long diffBytes) {
-        long entryBytes = Math.max(1, bytesOf(sample) / Math.max(1, sample.size()));
-        return !sample.isEmpty()
-                && !link.isBackup(membership)
-                && diffBytes / entryBytes * (PROPOSAL_BYTES + 2 * HeapEstimate.ofArray(entryBytes))
-                        > history.memory().treeLimitBytes();
-    }
-
-    /**
-     * Whether the search for the learner's position must end. The learner leaves after {@code initLimit} without a packet, and its next
-     * attempt would take as long. A backup needs every transaction.
-     */
-    private boolean isSearchOverdue(LearnerLink link, LearnerState.Synchronizing sync) {
-        return !link.isTool(membership)
-                && zab.now().millisSince(sync.heardNanos) >= zab.limits().initMillis() / 2;
-    }
-
-    /** Extrapolates the size of the whole range from its first batch. Of earlier epochs, only that batch is known. */
-    private long expectedBytes(List<LogEntry> first) {
-        if (first.isEmpty()) {
-            return 0;
-        }
-        Zxid last = first.get(first.size() - 1).zxid();
-        long rest = upTo().counter() - (last.epoch() == upTo().epoch() ? last.counter() : 0);
-        return bytesOf(first) / first.size() * (first.size() + rest);
     }
 
     /** If the quorum needs this learner, dropping it ends the epoch, so the next epoch must not try the log again. */
     private void abandonLog(LearnerLink link, String reason) {
-        logFailedThrough = history.recentCommits().base();
+        planner.logFailed();
         history.setLogCostQuorum(!isEstablished);
         warn("Restarting the synchronization of " + link.who() + " with a snapshot: " + reason);
         links.drop(link, reason + "; a snapshot is needed");
@@ -273,14 +180,14 @@ final class LeaderSynchronization {
 
     private void beginSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
         FrozenTree snapshot = history.tree().freeze();
-        sync.takesSnapshot = true;
+        sync.enter(new SyncStage.SendingSnapshot());
         link.feed.startAfter(lastIn(snapshot));
         link.send(PacketType.SNAP, label(link, link.feed.sent()).value(), null);
         link.feed.sendSnapshot(snapshot);
-        link.feed.whenSent(() -> finish(link, sync, "SNAP"));
+        link.feed.whenSent(() -> sendHistory(link, sync, SyncStage.Method.SNAP));
     }
 
-    /** ZAB-R8, ZAB-D18: a snapshot contains exactly the transactions up to this zxid. */
+    /** The snapshot has exactly the transactions up to this zxid, so the learner applies none twice (ZAB-R8, ZAB-D18). */
     private Zxid lastIn(FrozenTree snapshot) {
         return snapshot.zxid();
     }
@@ -303,29 +210,33 @@ final class LeaderSynchronization {
     // --- NEWLEADER and UPTODATE ----------------------------------------------------------------------------------
 
     /** Sends the rest of the history, followed by NEWLEADER. */
-    private void finish(LearnerLink link, LearnerState.Synchronizing sync, String how) {
-        sendPass(link, sync, upTo());
-        link.feed.whenSent(() -> sendNewLeader(link, sync, how));
+    private void sendHistory(LearnerLink link, LearnerState.Synchronizing sync, SyncStage.Method method) {
+        sendPass(link, sync, new SyncStage.SendingHistory(method, newPass(link, upTo())));
+        link.feed.whenSent(() -> sendNewLeader(link, sync, method));
     }
 
     /** NEWLEADER follows the commits that have arrived during the first pass, and waits for no later ones. */
-    private void sendNewLeader(LearnerLink link, LearnerState.Synchronizing sync, String how) {
+    private void sendNewLeader(LearnerLink link, LearnerState.Synchronizing sync, SyncStage.Method method) {
         Zxid upTo = upTo();
-        sendPass(link, sync, upTo);
-        sync.newLeader = Zxid.of(epoch, 0);
-        boolean isConfigurationNew = membership.lastSeen().version() == sync.newLeader.value();
+        Zxid newLeader = Zxid.of(epoch, 0);
+        sendPass(link, sync, new SyncStage.AwaitingAck(method, newPass(link, upTo), newLeader));
+        boolean isConfigurationNew = membership.lastSeen().version() == newLeader.value();
         if (isEstablished || isConfigurationNew) {
             link.sendNewLeader(epoch, configuration());
         } else {
             // The history is durable since discovery. The learner stores currentEpoch while this leader does (ZAB-R2).
-            link.send(PacketType.NEWLEADER, sync.newLeader.value(), configuration());
+            link.send(PacketType.NEWLEADER, newLeader.value(), configuration());
         }
-        out.trace(new TraceEvent.LearnerSynced(link.sid, how, upTo));
+        out.trace(new TraceEvent.LearnerSynced(link.sid, method.text, upTo));
     }
 
-    private void sendPass(LearnerLink link, LearnerState.Synchronizing sync, Zxid upTo) {
-        sync.pass = new LearnerState.Pass(upTo, zab.now().nanos(), history.appliedBytes(), link.feed.sentBytes());
-        link.feed.sendHistory(upTo, LeaderSynchronization::committedPackets);
+    private SyncStage.Pass newPass(LearnerLink link, Zxid upTo) {
+        return new SyncStage.Pass(upTo, zab.now().nanos(), history.appliedBytes(), link.feed.sentBytes());
+    }
+
+    private static void sendPass(LearnerLink link, LearnerState.Synchronizing sync, SyncStage.WithPass next) {
+        sync.enter(next);
+        link.feed.sendHistory(next.pass().through(), LeaderSynchronization::committedPackets);
     }
 
     /** A PROPOSAL and a COMMIT, so that the learner logs the entry before it acknowledges NEWLEADER. */
@@ -356,9 +267,13 @@ final class LeaderSynchronization {
     @Nullable
     ActiveLearner end(LearnerLink link, DeferredCommits deferred) {
         LearnerState.Synchronizing sync = (LearnerState.Synchronizing) link.state();
-        if (mustCatchUp(link, Objects.requireNonNull(sync.pass))) {
-            sendPass(link, sync, upTo());
-            link.feed.whenSent(() -> links.caughtUp(link));
+        if (mustCatchUp(link, sync.acknowledged().pass())) {
+            SyncStage.Pass pass = newPass(link, upTo());
+            sendPass(link, sync, new SyncStage.CatchingUp(pass));
+            link.feed.whenSent(() -> {
+                sync.enter(new SyncStage.Acknowledged(pass));
+                links.caughtUp(link);
+            });
             return null;
         }
         link.send(PacketType.UPTODATE, -1, null);
@@ -371,7 +286,7 @@ final class LeaderSynchronization {
      * Whether the learner is too far behind to serve clients (ZAB-R38). It must then log commits before UPTODATE, which ZooKeeper cannot
      * do, and no learner can do past a reconfiguration.
      */
-    private boolean mustCatchUp(LearnerLink link, LearnerState.Pass last) {
+    private boolean mustCatchUp(LearnerLink link, SyncStage.Pass last) {
         Zxid configured = new Zxid(membership.committed().version());
         boolean missesReconfiguration = configured.counter() > 0 && configured.isAfter(last.through());
         return link.has(Capabilities.SLOWS_DOWN)
@@ -381,7 +296,7 @@ final class LeaderSynchronization {
                 && zab.now().millisSince(last.startNanos()) > zab.limits().tickMillis() / 2;
     }
 
-    /** ZAB-R6: proposals and commits that were withheld since NEWLEADER follow UPTODATE, in order. */
+    /** Sends what was withheld since NEWLEADER, in order. Before UPTODATE, it would make a ZooKeeper learner disconnect (ZAB-R6). */
     private void sendHeldBack(LearnerLink link, DeferredCommits deferred) {
         link.feed.sendHistory(
                 history.lastCommitted(),

@@ -104,9 +104,9 @@ final class LearnerLink {
         return next;
     }
 
-    LearnerState.Synchronizing becomeSynchronizing(boolean takesSnapshot, long appliedBytes) {
+    LearnerState.Synchronizing becomeSynchronizing(long appliedBytes) {
         LearnerState.Synchronizing next =
-                new LearnerState.Synchronizing((LearnerState.AwaitingHistory) state, takesSnapshot, appliedBytes);
+                new LearnerState.Synchronizing((LearnerState.AwaitingHistory) state, appliedBytes);
         state = next;
         return next;
     }
@@ -124,7 +124,9 @@ final class LearnerLink {
 
     /** Whether NEWLEADER has been sent, after which the learner receives pings (ZAB-R7). */
     boolean isPinged() {
-        return isActive() || (state instanceof LearnerState.Synchronizing sync && sync.newLeader != null);
+        return isActive()
+                || (state instanceof LearnerState.Synchronizing sync
+                        && sync.stage() instanceof SyncStage.AfterNewLeader);
     }
 
     boolean isActive() {

@@ -340,7 +340,8 @@ final class LearnerLinks {
             require(PacketType.ACKEPOCH, packet);
             int epoch = AckEpoch.decode(packet.data()).epoch();
             server.promised(link, link.becomeAwaitingHistory(new Zxid(packet.zxid()), clock.now()), epoch);
-        } else if (state instanceof LearnerState.Synchronizing sync && sync.newLeader != null) {
+        } else if (state instanceof LearnerState.Synchronizing sync
+                && sync.stage() instanceof SyncStage.AfterNewLeader) {
             newLeaderAck(link, sync, packet);
         } else if (state instanceof ActiveLearner learner) {
             server.received(learner, packet);
@@ -350,13 +351,13 @@ final class LearnerLinks {
     }
 
     private void newLeaderAck(LearnerLink link, LearnerState.Synchronizing sync, QuorumPacket packet) {
-        if (sync.isAcked) {
+        if (!(sync.stage() instanceof SyncStage.AwaitingAck awaiting)) {
             return; // only ping responses can arrive now
         }
         require(PacketType.ACK, packet);
-        boolean isOfNewLeader = new Zxid(packet.zxid()).equals(sync.newLeader);
+        boolean isOfNewLeader = new Zxid(packet.zxid()).equals(awaiting.newLeader());
         if (isOfNewLeader) { // ZAB-R5: an older ZooKeeper follower acknowledges proposals first
-            sync.isAcked = true;
+            sync.enter(new SyncStage.Acknowledged(awaiting.pass()));
             server.acknowledgedNewLeader(link);
         }
     }

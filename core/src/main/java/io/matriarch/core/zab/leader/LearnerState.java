@@ -1,7 +1,6 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.wire.Zxid;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A learner's protocol state, with the data that is valid in that state. A {@link LearnerLink} moves through {@link Greeting}, {@link
@@ -31,29 +30,32 @@ sealed interface LearnerState
         final long heardNanos;
         /** The value of {@code History.appliedBytes()} when the synchronization started. */
         final long appliedBytesBefore;
-        /** Whether the learner is sent a snapshot instead of a DIFF. */
-        boolean takesSnapshot;
-        /** The latest pass; null while the snapshot is sent or the log is searched. */
-        @Nullable
-        Pass pass;
-        /** The zxid of NEWLEADER; null until it is sent. */
-        @Nullable
-        Zxid newLeader;
 
-        boolean isAcked;
+        private SyncStage stage = new SyncStage.Planned();
 
-        Synchronizing(AwaitingHistory before, boolean takesSnapshot, long appliedBytesBefore) {
+        Synchronizing(AwaitingHistory before, long appliedBytesBefore) {
             this.heardNanos = before.heardNanos;
-            this.takesSnapshot = takesSnapshot;
             this.appliedBytesBefore = appliedBytesBefore;
         }
-    }
 
-    /**
-     * The transfer of all commits that a synchronizing learner lacked at one moment.
-     *
-     * @param appliedBytes {@code History.appliedBytes()} at that moment
-     * @param sentBytes {@link LearnerFeed#sentBytes} at that moment
-     */
-    record Pass(Zxid through, long startNanos, long appliedBytes, long sentBytes) {}
+        SyncStage stage() {
+            return stage;
+        }
+
+        /** Throws IllegalStateException unless {@link SyncStage#TRANSITIONS} has this transition. */
+        void enter(SyncStage next) {
+            if (!stage.canBecome(next)) {
+                throw new IllegalStateException("a synchronization cannot go from " + stage + " to " + next);
+            }
+            stage = next;
+        }
+
+        /** Returns the only stage that UPTODATE may follow. Throws IllegalStateException in any other. */
+        SyncStage.Acknowledged acknowledged() {
+            if (stage instanceof SyncStage.Acknowledged acknowledged) {
+                return acknowledged;
+            }
+            throw new IllegalStateException("a synchronization cannot end in " + stage);
+        }
+    }
 }

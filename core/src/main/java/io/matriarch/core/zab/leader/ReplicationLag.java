@@ -8,7 +8,6 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -44,10 +43,11 @@ final class ReplicationLag {
                 links.dropAsSlow(link, link.feed.queued() + " packets wait for it");
             } else if (link.state() instanceof ActiveLearner learner) {
                 check(learner);
-            } else if (link.state() instanceof LearnerState.Synchronizing sync && isLosing(link, sync)) {
-                links.dropAsSlow(
-                        link,
-                        "it lacks " + Sizes.memory(lackingBytes(link, sync)) + " of new writes, more than a snapshot");
+            } else if (link.state() instanceof LearnerState.Synchronizing sync
+                    && sync.stage() instanceof SyncStage.WithPass stage
+                    && isLosing(link, sync, stage.pass())) {
+                String lacking = Sizes.memory(lackingBytes(link, sync, stage.pass()));
+                links.dropAsSlow(link, "it lacks " + lacking + " of new writes, more than a snapshot");
             }
         }
     }
@@ -66,7 +66,7 @@ final class ReplicationLag {
             return;
         }
         if (isNeeded(link)
-                ? LeaderSynchronization.isSnapshotCheaper(history, history.appliedBytes() - missed.appliedBytes)
+                ? SyncPlanner.isSnapshotCheaper(history, history.appliedBytes() - missed.appliedBytes)
                 : millis > zab.limits().syncMillis() && !link.isTool(zab.membership())) {
             links.dropAsSlow(link, "it is " + millis + " ms behind");
         } else {
@@ -79,12 +79,10 @@ final class ReplicationLag {
     }
 
     /** A new snapshot keeps a slow server close, so that it can join quickly once the quorum needs it. */
-    private boolean isLosing(LearnerLink link, LearnerState.Synchronizing sync) {
-        LearnerState.Pass pass = sync.pass;
-        if (pass == null
-                || link.feed.queued() == 0
+    private boolean isLosing(LearnerLink link, LearnerState.Synchronizing sync, SyncStage.Pass pass) {
+        if (link.feed.queued() == 0
                 || link.isTool(zab.membership())
-                || !LeaderSynchronization.isSnapshotCheaper(history, lackingBytes(link, sync))) {
+                || !SyncPlanner.isSnapshotCheaper(history, lackingBytes(link, sync, pass))) {
             return false;
         }
         boolean isSlower = history.appliedBytes() - pass.appliedBytes() > link.feed.sentBytes() - pass.sentBytes();
@@ -94,11 +92,8 @@ final class ReplicationLag {
                                 > zab.limits().syncMillis());
     }
 
-    private long lackingBytes(LearnerLink link, LearnerState.Synchronizing sync) {
-        return history.appliedBytes()
-                - Math.min(
-                        Objects.requireNonNull(sync.pass).appliedBytes(),
-                        sync.appliedBytesBefore + link.feed.sentBytes());
+    private long lackingBytes(LearnerLink link, LearnerState.Synchronizing sync, SyncStage.Pass pass) {
+        return history.appliedBytes() - Math.min(pass.appliedBytes(), sync.appliedBytesBefore + link.feed.sentBytes());
     }
 
     /** Disconnects the learners whose snapshots keep too much overwritten data in memory. Called after each commit. */

@@ -80,9 +80,12 @@ public final class LeaderDefects {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean begin(
                 @Advice.Argument(1) LearnerState.Synchronizing sync, @Advice.Argument(2) QuorumPacket packet) {
-            boolean isOther = !new Zxid(packet.zxid()).equals(sync.newLeader);
-            sync.isAcked |= isOther;
-            return isOther;
+            if (sync.stage() instanceof SyncStage.AwaitingAck awaiting
+                    && !new Zxid(packet.zxid()).equals(awaiting.newLeader())) {
+                sync.enter(new SyncStage.Acknowledged(awaiting.pass()));
+                return true;
+            }
+            return false;
         }
     }
 
@@ -119,14 +122,12 @@ public final class LeaderDefects {
         }
     }
 
-    /** In LeaderSynchronization.sendPass: NEWLEADER comes before the history that it stands for. */
+    /** In LeaderSynchronization.newPass: NEWLEADER comes before the history that it stands for. */
     public static final class HistoryLast {
         @Advice.OnMethodEnter
         static void begin(
-                @Advice.Argument(0) LearnerLink link,
-                @Advice.Argument(1) LearnerState.Synchronizing sync,
-                @Advice.Argument(value = 2, readOnly = false) Zxid upTo) {
-            if (!sync.isAcked) {
+                @Advice.Argument(0) LearnerLink link, @Advice.Argument(value = 1, readOnly = false) Zxid upTo) {
+            if (!(((LearnerState.Synchronizing) link.state()).stage() instanceof SyncStage.AfterAck)) {
                 upTo = link.feed.sent();
             }
         }
