@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *
  * <p>Matriarch's additional files have names that ZooKeeper ignores: {@code pending} ({@link PendingChange}), {@code contiguous} ({@link
  * ContiguityMarker}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}),
- * {@code standalone} ({@link StandaloneFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
+ * {@code standalone} ({@link StandaloneFile}), {@code admissions} ({@link AdmissionsFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
  * (a snapshot being written) and {@code aside.<old name>} ({@link PendingChange.Kind#ASIDE}).
  */
 final class DataDirLayout {

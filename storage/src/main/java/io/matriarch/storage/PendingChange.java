@@ -216,6 +216,7 @@ final class PendingChange {
                 DurableMarks.NAME,
                 ContiguityMarker.NAME,
                 EnsembleIdFile.NAME,
+                AdmissionsFile.NAME,
                 StandaloneFile.NAME)) {
             files.delete(layout.snapshotDirectory() + "/" + name);
             files.delete(layout.snapshotDirectory() + "/" + name + DataDirLayout.TMP_SUFFIX);

@@ -408,7 +408,8 @@ final class Recovery {
         boolean isOfOlderStandalone = marks.isOfEarlierRelease() && !ensemble.isKnown() && !options.hasVoted();
         HistoryOrigin origin = new HistoryOrigin(
                 new StandaloneFile(files, layout).markOf(position.lastLogged(), current, isOfOlderStandalone, notices),
-                isDeclaredNew);
+                isDeclaredNew,
+                new AdmissionsFile(files, layout).read(notices));
         try {
             sink.finished(new StoredState(
                     accepted,

@@ -109,6 +109,11 @@ public final class StorageLane {
                 log.force();
                 new EnsembleIdFile(files, layout).write(store.ensemble());
             });
+        } else if (effect instanceof Effect.StoreAdmissions store) {
+            onDisk("storing the admitted voters", () -> {
+                log.force();
+                new AdmissionsFile(files, layout).write(store.record());
+            });
         } else if (effect instanceof Effect.StoreStandaloneMark store) {
             onDisk("storing the standalone mark", () -> {
                 log.force();

@@ -9,6 +9,8 @@ public record EnsembleId(long value) {
     /** No identity: a ZooKeeper server, or a server that has not received one yet. */
     public static final EnsembleId NONE = new EnsembleId(0);
 
+    private static final long VARIABLE_BITS = 0xFFFF_FFFEL;
+
     /**
      * Returns the ID of an ensemble that was recovered from a minority in {@code epoch}. Such an ID is even and has the epoch in its high
      * half, so the epoch reaches every later member together with the ID. All other IDs are odd.
@@ -34,6 +36,16 @@ public record EnsembleId(long value) {
     /** Whether both identities are known and differ. */
     public boolean conflictsWith(EnsembleId other) {
         return isKnown() && other.isKnown() && value != other.value;
+    }
+
+    /** Returns another ID with the same high half and parity, and so with the same recovery epoch. */
+    public EnsembleId relative(int hash) {
+        return new EnsembleId((value & ~VARIABLE_BITS) | (hash & VARIABLE_BITS));
+    }
+
+    /** Whether the IDs are known, and are equal or {@link #relative}s. An ensemble of one that grows stays related to its backups. */
+    public boolean isRelatedTo(EnsembleId other) {
+        return isKnown() && other.isKnown() && ((value ^ other.value) & ~VARIABLE_BITS) == 0;
     }
 
     // The generated methods use invokedynamic, which is slow to link during startup.

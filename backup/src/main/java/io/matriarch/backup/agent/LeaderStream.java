@@ -8,6 +8,7 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.core.tree.TreeListener;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
@@ -117,7 +118,9 @@ final class LeaderStream implements ObserverConnection.SyncListener {
 
     /** Requests the backup's last transaction again. Zxids alone do not identify a history, but that transaction's time does. */
     private Zxid resumePoint() {
-        if (manifest.snapshots().isEmpty() || connection.ensemble().conflictsWith(manifest.ensemble())) {
+        EnsembleId id = connection.ensemble();
+        if (manifest.snapshots().isEmpty()
+                || (id.conflictsWith(manifest.ensemble()) && !id.isRelatedTo(manifest.ensemble()))) {
             return Zxid.NONE;
         }
         BackupManifest.Log log = manifest.logs().isEmpty()

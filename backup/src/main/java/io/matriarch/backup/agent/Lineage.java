@@ -60,7 +60,7 @@ final class Lineage {
         if (manifest.snapshots().isEmpty()) {
             return null;
         }
-        boolean isSameId = id.isKnown() && id.equals(manifest.ensemble());
+        boolean isSameId = id.isRelatedTo(manifest.ensemble());
         String unrelated = isSameId ? null : new Lineage(directory, manifest).whyUnrelated(id, tree);
         if (unrelated != null) {
             return "the servers belong to another ensemble: " + unrelated;

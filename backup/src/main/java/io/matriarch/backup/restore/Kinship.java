@@ -49,7 +49,7 @@ enum Kinship {
         EnsembleId savedId = archive.ensemble();
         live.synced();
         EnsembleId liveId = idOf(live, savedId.isKnown() ? output::warn : warning -> {});
-        if (savedId.conflictsWith(liveId)) {
+        if (savedId.conflictsWith(liveId) && !savedId.isRelatedTo(liveId)) {
             return OTHER_ID;
         } else if (!archive.isBackup() && isAhead(saved, live)) {
             return FOREIGN;

@@ -1,96 +1,157 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.election.Election;
+import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Damage;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.identity.Ballot;
+import io.matriarch.core.zab.identity.HistoryGuard;
 import io.matriarch.core.zab.leader.Leader;
-import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
-import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The checks that a server's history must pass before it counts in an election: damage, digests, its ensemble, and a lost disk. */
-record IntegrityChecks(
-        ZabContext zab,
-        PeerRepair repair,
-        DigestDispute dispute,
-        ForeignPeers foreign,
-        EmptyVoter empty,
-        StandaloneHistory standalone,
-        UnusedHistory unused) {
-    static IntegrityChecks of(ZabContext zab, Election election, Snapshots snapshots, EmptyVoter empty) {
-        StandaloneHistory standalone = new StandaloneHistory(zab);
-        return new IntegrityChecks(
-                zab,
-                new PeerRepair(zab),
-                new DigestDispute(zab, election, snapshots),
-                new ForeignPeers(zab, standalone),
-                empty,
-                standalone,
-                new UnusedHistory(zab, standalone));
+final class IntegrityChecks {
+    private static final int WARNING_INTERVAL_MILLIS = 60_000;
+
+    private final ZabContext zab;
+    private final HistoryGuard guard;
+    private final PeerRepair repair;
+    private final DigestDispute dispute;
+    private final Map<ServerId, Long> warnedNanos = new TreeMap<>();
+
+    /** The votes of looking ZooKeeper servers, while this server is empty. */
+    private final Map<ServerId, Notification> unrepeatedVotes = new TreeMap<>();
+
+    IntegrityChecks(ZabContext zab, Election election, Snapshots snapshots) {
+        this.zab = zab;
+        this.guard = zab.guard();
+        this.repair = new PeerRepair(zab, guard::provenance);
+        this.dispute = new DigestDispute(zab, election, snapshots);
     }
 
-    /** Called before the first election. */
+    PeerRepair repair() {
+        return repair;
+    }
+
+    DigestDispute dispute() {
+        return dispute;
+    }
+
+    /** Called before the first election, and after a repair. */
     void start() {
-        standalone.start();
-        unused.start();
+        guard.open();
+    }
+
+    void stepped(boolean isServing) {
+        guard.stepped(isServing);
+    }
+
+    EnsembleId ensemble() {
+        return guard.provenance().ensemble();
     }
 
     /** The claim for a notification to {@code to}. */
     HistoryClaim claimFor(ServerId to) {
-        return claimOf(zab.history()).with(empty.presenceFor(to));
+        return guard.claimFor(to);
     }
 
-    /** Discards the history if that is due, and returns whether it did. A reload is then in progress. */
-    boolean discardIfUnused() {
-        EnsembleId former = zab.history().identity().id();
-        boolean isDiscarded = unused.discardIfDue();
-        if (isDiscarded) {
-            empty.emptied(former);
+    /** Handles a notification. Called in every role. */
+    void heard(ServerId from, Notification n) {
+        guard.heard(from, n);
+        repair.heard(from, n);
+        unrepeatedVotes.remove(from);
+        if (n.claim() == null
+                && n.state() == PeerState.LOOKING
+                && zab.verifier().isVoter(from)) {
+            unrepeatedVotes.put(from, n);
         }
-        return isDiscarded;
+        EnsembleId theirs = guard.foreign().get(from);
+        Long warned = warnedNanos.get(from);
+        if (theirs != null
+                && !guard.mayResolveItself(from)
+                && !guard.isObsolete()
+                && (warned == null || zab.now().millisSince(warned) >= WARNING_INTERVAL_MILLIS)) {
+            warnedNanos.put(from, zab.now().nanos());
+            zab.out().trace(new TraceEvent.ForeignHistory(from, theirs, ensemble()));
+        }
     }
 
     /** Forgets a peer whose election connection has closed. */
     void forget(ServerId peer) {
-        foreign.forget(peer);
-        empty.forget(peer);
-        unused.forget(peer);
+        guard.forget(peer);
+        unrepeatedVotes.remove(peer);
     }
 
-    /** The claim that a server with this history appends to its notifications. */
-    static HistoryClaim claimOf(History history) {
-        boolean isVerified = history.isTrusted() && !history.digestAlarm().isInDoubt();
-        return new HistoryClaim(
-                history.identity().id(),
-                history.isBlank(),
-                isVerified ? history.lastInTree() : Zxid.NONE,
-                history.digestAlarm().dispute());
+    /**
+     * The votes that a restarted election must be given again. Compat: a looking ZooKeeper server does not respond to a vote for nobody,
+     * and can take a minute to repeat its own.
+     */
+    Map<ServerId, Notification> unrepeatedVotes() {
+        return guard.isEmpty() ? new TreeMap<>(unrepeatedVotes) : Map.of();
     }
 
-    /** Handles a notification. Called in every role. */
-    void heard(ServerId from, Notification n, boolean isLooking) {
-        standalone.heard(from, n, isLooking);
-        repair.heard(from, n);
-        foreign.heard(from, n);
-        empty.heard(from, n);
-        unused.heard(from, n);
+    /** The vote with which this server may start an election, given its vote for itself. */
+    Vote restrict(Vote own) {
+        Ballot ballot = guard.ballot();
+        if (ballot instanceof Ballot.Restricted restricted) {
+            return Vote.ofNonVoter(restricted.floor().zxid(), restricted.floor().epoch());
+        }
+        return ballot instanceof Ballot.Free ? own : Vote.OF_EMPTY_VOTER;
+    }
+
+    /** Whether the last notification of {@code peer} must not count, because it or its candidate has another history. */
+    boolean ignores(ServerId peer) {
+        return guard.ignores(peer);
+    }
+
+    /** Whether this server must not vote for {@code candidate}. A vote that others pass on can arrive before the candidate's own claim. */
+    boolean bars(@Nullable ServerId candidate) {
+        return candidate != null && guard.bars(candidate);
+    }
+
+    /** Whether a quorum has another history, so that this server's data is not what the clients expect. */
+    boolean isOutvoted() {
+        return zab.verifier().isQuorum(guard.foreign()::containsKey);
+    }
+
+    boolean isObsolete() {
+        return guard.isObsolete();
+    }
+
+    /** Discards the obsolete history, and starts a reload. */
+    void startOver() {
+        Set<ServerId> others = guard.foreign().keySet();
+        String cause = others.isEmpty()
+                ? "its history was never used"
+                : "server " + others.iterator().next() + " has other data";
+        zab.out()
+                .trace(new TraceEvent.Notice(
+                        TraceEvent.Topic.STORAGE,
+                        "this server has no znodes, and starts over with an empty database, because " + cause));
+        guard.startOver(zab.out());
     }
 
     IntegrityStatus status(@Nullable Leader leader) {
         Damage damage = zab.history().damage();
+        Ballot ballot = guard.ballot();
         return new IntegrityStatus(
-                zab.history().identity().id(),
+                ensemble(),
                 damage == null ? null : damage.description(),
                 dispute.undecided(),
-                foreign.all(),
-                empty.isInDoubt(),
-                empty.awaited(),
+                guard.foreign(),
+                zab.history().isTrusted() && !(ballot instanceof Ballot.Free),
+                ballot instanceof Ballot.Withheld withheld ? withheld.awaited() : List.of(),
                 leader == null ? List.of() : leader.uncountedVoters());
     }
 }

@@ -9,12 +9,12 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,25 +31,28 @@ final class Looking implements Role {
     private final String trigger;
     private final long delayMillis;
 
-    private long startNanos;
     private final EarlyLearners earlyLearners;
     private final EarlyConnection earlyConnection;
     private final EarlyVotes earlyVotes;
 
-    private boolean isDue;
-
-    /** This server's own vote and its ensemble at the start of the attempt. */
-    private Vote announced = Vote.OF_OBSERVER;
-
-    private EnsembleId announcedId = EnsembleId.NONE;
-    /** The running attempt. It is null until the history that this server's vote claims is durable. */
-    private @Nullable ElectionAttempt attempt;
-
     /** The time to enter read-only mode; Long.MAX_VALUE if that mode is disabled or already entered. */
     private long readOnlyNanos = Long.MAX_VALUE;
 
+    private Stage stage;
     private Next next = Next.STAY;
     private @Nullable LeaderConnector connector;
+
+    /** Delayed, then Preparing, then Voting. A server that withdraws its vote returns to Preparing. */
+    private sealed interface Stage {}
+
+    /** An observer waits, so that observers do not all poll at once. */
+    private record Delayed(long untilNanos) implements Stage {}
+
+    /** The server waits until the history that its vote will claim is loaded, durable and undisputed. */
+    private record Preparing() implements Stage {}
+
+    /** The server takes part in an election, which it started with {@code ownVote}. */
+    private record Voting(ElectionAttempt attempt, Vote ownVote) implements Stage {}
 
     Looking(
             ZabContext zab,
@@ -64,7 +67,7 @@ final class Looking implements Role {
         this.delayMillis = delayMillis;
         this.election = election;
         this.trigger = trigger;
-        this.startNanos = zab.now().nanos();
+        this.stage = new Delayed(zab.now().nanos());
         this.earlyLearners = new EarlyLearners(zab.out());
         this.earlyConnection = new EarlyConnection(zab, masters, before == null ? null : before.leader());
         this.earlyVotes =
@@ -76,18 +79,20 @@ final class Looking implements Role {
         return PeerState.LOOKING;
     }
 
-    /** Starts the election. An observer may first wait for a random delay, so that observers do not all poll at once (ZAB-11). */
     @Override
     public void enter(Now now) {
-        startNanos = now.plusMillis(delayMillis);
-        if (now.isAtOrAfter(startNanos)) {
+        stage = new Delayed(now.plusMillis(delayMillis));
+        if (delayMillis == 0) {
             begin();
         }
     }
 
     /** Votes once all writes are durable, because the vote claims the content of the log (ELECTION-6.5, item 12). */
     private void begin() {
-        isDue = true;
+        if (stage instanceof Voting) {
+            throw new IllegalStateException("server " + zab.self() + " votes again without withdrawing its vote");
+        }
+        stage = new Preparing();
         if (zab.history().isReloading()) {
             return; // reloaded() calls this method again
         }
@@ -95,7 +100,8 @@ final class Looking implements Role {
     }
 
     private void vote() {
-        if (integrity.discardIfUnused()) {
+        if (integrity.isObsolete()) {
+            integrity.startOver();
             return; // reloaded() starts again
         }
         if (integrity.dispute().isOpen()) {
@@ -108,8 +114,7 @@ final class Looking implements Role {
             int waitMillis = Math.max(READ_ONLY_AFTER_MILLIS, zab.limits().tickMillis());
             readOnlyNanos = zab.now().plusMillis(waitMillis);
         }
-        attempt = start(trigger);
-        actOnDecision(attempt);
+        actOnDecision(start(trigger));
         earlyVotes.take().forEach((from, n) -> {
             // Non-voters poll. A notification with another configuration may come from a former voter.
             String members = zab.membership().committed().text();
@@ -125,15 +130,8 @@ final class Looking implements Role {
         abandonConnector(reason);
         earlyConnection.end(reason);
         boolean isLeading = next instanceof Next.Become become && become.role() instanceof Leading;
-        Decision decision = attempt == null ? null : attempt.decision();
-        if (decision != null) {
-            if (next != Next.STAY && !isLeading && !zab.isObserver()) {
-                attempt.notifyAbandonedCandidates(decision);
-            }
-            if (next instanceof Next.Become become) {
-                attempt.reportDecision(become.role().state(), decision);
-            }
-            election.finish(decision);
+        if (stage instanceof Voting voting) {
+            finish(voting.attempt, isLeading);
         } else {
             election.stop();
         }
@@ -142,27 +140,52 @@ final class Looking implements Role {
         }
     }
 
+    private void finish(ElectionAttempt attempt, boolean isLeading) {
+        Decision decision = attempt.decision();
+        if (decision == null) {
+            election.stop();
+            return;
+        }
+        if (next instanceof Next.Become become) {
+            if (!isLeading && !zab.isObserver()) {
+                attempt.notifyAbandonedCandidates(decision);
+            }
+            attempt.reportDecision(become.role().state(), decision);
+        }
+        election.finish(decision);
+    }
+
     @Override
     public void reloaded() {
-        if (isDue) {
+        if (stage instanceof Preparing) {
             begin();
+        }
+    }
+
+    /** Passes an input to the running attempt and acts on the result. A later attempt needs no earlier input. */
+    private void deliver(Consumer<ElectionAttempt> input) {
+        if (stage instanceof Voting voting) {
+            input.accept(voting.attempt);
+            actOnDecision(voting.attempt);
         }
     }
 
     @Override
     public Next endStep() {
+        if (!(stage instanceof Voting voting)) {
+            return next;
+        }
+        ElectionAttempt attempt = voting.attempt;
         List<ServerId> early = earlyLearners.serversOf34();
-        if (attempt != null && !early.isEmpty()) {
+        if (!early.isEmpty()) {
             attempt.awaitedBy(zab.now(), early);
         }
-        if (attempt != null) {
-            attempt.learnersConnected(zab.now(), earlyLearners.followers());
-            actOnDecision(attempt);
-            if (connector != null && connector.isConnected()) {
-                attempt.connectedToLeader(zab.now());
-            }
+        attempt.learnersConnected(zab.now(), earlyLearners.followers());
+        actOnDecision(attempt);
+        if (connector != null && connector.isConnected()) {
+            attempt.connectedToLeader(zab.now());
         }
-        Decision decision = attempt == null ? null : attempt.decision();
+        Decision decision = attempt.decision();
         Following following = connector == null || decision == null ? null : connector.following(election, decision);
         if (following != null) {
             connector = null;
@@ -175,61 +198,54 @@ final class Looking implements Role {
     @Override
     public void notified(Now now, ServerId from, Notification n) {
         earlyVotes.remove(from); // superseded, also if this notification starts the attempt
-        if (integrity.foreign().excludes(from, n)) {
-            if (integrity.foreign().areQuorum()) {
-                readOnlyNanos = Long.MAX_VALUE;
-                zab.clientService().endReadOnly("this server has the data of another ensemble");
-            }
-            if (attempt != null && next == Next.STAY) {
-                attempt.ignored(now, from);
-            }
+        boolean isForeign = integrity.ignores(from);
+        if (isForeign && integrity.isOutvoted()) {
+            readOnlyNanos = Long.MAX_VALUE;
+            zab.clientService().endReadOnly("this server has the data of another ensemble");
+        }
+        if (stage instanceof Delayed) {
             return;
         }
-        if (isDue && !zab.history().isReloading() && integrity.dispute().heard(from, n)) {
+        if (!isForeign && !zab.history().isReloading() && integrity.dispute().heard(from, n)) {
             withdraw("the digest dispute is decided");
             begin();
         }
-        if (attempt == null && isDue && !integrity.dispute().isOpen()) {
-            earlyVotes.add(now, from, n);
-        } else if (attempt != null && next == Next.STAY) {
-            if (integrity.dispute().excludes(n)) {
-                attempt.ignored(now, from);
+        if (stage instanceof Preparing) {
+            if (!isForeign && !integrity.dispute().isOpen()) {
+                earlyVotes.add(now, from, n);
+            }
+        } else if (next == Next.STAY) {
+            if (isForeign || integrity.dispute().excludes(n)) {
+                deliver(attempt -> attempt.ignored(now, from));
             } else {
                 adoptConfiguration(n);
-                attempt.received(now, from, n);
+                deliver(attempt -> attempt.received(now, from, n));
             }
-            actOnDecision(attempt);
         }
     }
 
     @Override
     public void datagramReceived(Now now, Event.DatagramReceived datagram) {
-        if (attempt != null) {
-            attempt.received(now, datagram);
-            actOnDecision(attempt);
-        }
+        deliver(attempt -> attempt.received(now, datagram));
     }
 
-    /** Restarts the election if this server's own vote or its ensemble has changed, or if its candidate belongs to another ensemble. */
+    /** Restarts the election if this server's own vote has changed, or if its candidate belongs to another ensemble. */
     void reconsiderVote() {
-        if (attempt == null || next != Next.STAY) {
+        if (!(stage instanceof Voting voting) || next != Next.STAY) {
             return;
         }
-        boolean isUnchanged = integrity.unused().reason() == null
-                && ownVote().equals(announced)
-                && announcedId.equals(zab.history().identity().id())
-                && !integrity.foreign().excludes(attempt.candidate());
-        if (!isUnchanged) {
+        if (integrity.isObsolete() || !ownVote().equals(voting.ownVote) || integrity.bars(voting.attempt.candidate())) {
             withdraw("this server's own vote has changed");
             begin();
-            integrity.empty().unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));
+            integrity.unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));
         }
     }
 
     private ElectionAttempt start(String why) {
-        announced = ownVote();
-        announcedId = zab.history().identity().id();
-        return election.start(zab.now(), announced, why);
+        Vote own = ownVote();
+        ElectionAttempt attempt = election.start(zab.now(), own, why);
+        stage = new Voting(attempt, own);
+        return attempt;
     }
 
     /** Reloads the history after the log was repaired. The election then restarts with that history. */
@@ -247,33 +263,28 @@ final class Looking implements Role {
         earlyConnection.end(reason);
         earlyLearners.close(reason);
         election.stop();
-        attempt = null;
+        stage = new Preparing();
     }
 
     /** Adopts a newer configuration from a notification. If the membership changes, the votes are invalid and the election restarts. */
     private void adoptConfiguration(Notification n) {
         zab.configurations().hear(n.config());
-        if (NotifiedConfiguration.adopt(zab, n)) {
+        if (NotifiedConfiguration.adopt(zab, integrity.ensemble(), n)) {
             abandonConnector("the configuration changed");
-            attempt = start("learned of configuration "
+            start("learned of configuration "
                     + new Zxid(zab.membership().committed().version()));
         }
     }
 
     @Override
     public void electionLinkUp(ServerId peer) {
-        if (attempt != null) {
-            attempt.linkUp(peer);
-        }
+        deliver(attempt -> attempt.linkUp(peer));
     }
 
     @Override
     public void refused(Now now, ServerId peer) {
         earlyVotes.remove(peer);
-        if (attempt != null) {
-            attempt.refused(now, peer);
-            actOnDecision(attempt);
-        }
+        deliver(attempt -> attempt.refused(now, peer));
     }
 
     @Override
@@ -283,28 +294,26 @@ final class Looking implements Role {
 
     @Override
     public void oracleAnswered(Now now) {
-        if (attempt != null) {
-            attempt.reconsider(now);
-            actOnDecision(attempt);
-        }
+        deliver(attempt -> attempt.reconsider(now));
     }
 
     @Override
     public void timePassed(Now now) {
-        if (!isDue && now.isAtOrAfter(startNanos)) {
+        if (stage instanceof Delayed delayed && now.isAtOrAfter(delayed.untilNanos)) {
             begin();
         }
         if (integrity.dispute().timePassed(now)) {
             begin();
         }
-        if (attempt == null) {
-            return;
-        }
+        deliver(attempt -> runTimers(now, attempt));
+    }
+
+    private void runTimers(Now now, ElectionAttempt attempt) {
         attempt.timePassed(now);
         if (now.isAtOrAfter(readOnlyNanos)) {
             // This affects only clients. The election continues, and neither the log nor the tree changes (ZAB-D20).
             readOnlyNanos = Long.MAX_VALUE;
-            if (!integrity.foreign().areQuorum()) {
+            if (!integrity.isOutvoted()) {
                 zab.clientService().serveReadOnly(now);
             }
         }
@@ -315,17 +324,18 @@ final class Looking implements Role {
         } else if (current != null) {
             current.timePassed(now);
         }
-        actOnDecision(attempt);
     }
 
     @Override
     public long deadlineNanos() {
-        if (!isDue) {
-            return startNanos;
+        if (stage instanceof Delayed delayed) {
+            return delayed.untilNanos;
         }
         LeaderConnector current = connector;
         long own = current == null ? earlyConnection.deadlineNanos() : current.deadlineNanos();
-        long electionNanos = attempt == null ? integrity.dispute().deadlineNanos() : attempt.deadlineNanos();
+        long electionNanos = stage instanceof Voting voting
+                ? voting.attempt.deadlineNanos()
+                : integrity.dispute().deadlineNanos();
         return Math.min(Math.min(own, readOnlyNanos), electionNanos);
     }
 
@@ -333,9 +343,7 @@ final class Looking implements Role {
 
     @Override
     public void quorumPortChecked(boolean isFree) {
-        if (attempt != null) {
-            actOnDecision(attempt);
-        }
+        deliver(attempt -> {}); // the election has already received the result
     }
 
     @Override
@@ -399,7 +407,7 @@ final class Looking implements Role {
         Zxid last = isTrusted ? zab.history().lastLogged() : Zxid.NONE;
         long epoch = isTrusted ? zab.epochs().current() : -1;
         return zab.membership().isVoter()
-                ? integrity.empty().restrict(new Vote(zab.self(), last, epoch))
+                ? integrity.restrict(new Vote(zab.self(), last, epoch))
                 : Vote.ofNonVoter(last, epoch);
     }
 }

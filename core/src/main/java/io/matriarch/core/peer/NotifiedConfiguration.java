@@ -2,6 +2,7 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
@@ -24,7 +25,7 @@ final class NotifiedConfiguration {
     }
 
     /** Adopts the sender's configuration if it is newer. Returns whether the committed or the pending membership changed. */
-    static boolean adopt(ZabContext zab, Notification n) {
+    static boolean adopt(ZabContext zab, EnsembleId ensemble, Notification n) {
         String text = n.config();
         if (text == null || !zab.configurations().mayChange()) {
             return false;
@@ -34,7 +35,7 @@ final class NotifiedConfiguration {
         try {
             long version = Configuration.versionIn(text);
             // A configuration of former members can be newer than a static one, which has version 0 (ZAB-20).
-            if (version <= before.version() || zab.history().identity().id().isFormerEpoch(new Zxid(version).epoch())) {
+            if (version <= before.version() || ensemble.isFormerEpoch(new Zxid(version).epoch())) {
                 return false;
             }
             zab.configurations().commit(Configuration.parse(text));

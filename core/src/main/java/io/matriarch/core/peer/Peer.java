@@ -28,7 +28,6 @@ import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.client.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,17 +99,14 @@ public final class Peer {
                 epochs,
                 history,
                 clientService,
+                new Random(root.nextLong()),
                 now);
         election = config.election(membership, this::emitWithClaim, new Random(root.nextLong()));
         snapshots = new Snapshots(zab, config.snapCount, config.snapSizeBytes, new Random(root.nextLong()));
         restoration = new OnlineRestore(zab, snapshots);
         LearnerMasters masters = new LearnerMasters(zab.membership(), zab.observers(), new Random(root.nextLong()));
         preparation = new HandOverPreparation(zab, masters);
-        if (!isStandalone) {
-            history.identity().setSpare(new EnsembleId(root.nextLong() | 1));
-        }
-        EmptyVoter empty = new EmptyVoter(zab, recovered.origin().isDeclaredNew(), new Random(root.nextLong()));
-        integrity = IntegrityChecks.of(zab, election, snapshots, empty);
+        integrity = new IntegrityChecks(zab, election, snapshots);
         roles = new RoleChanges(zab, election, masters, integrity, preparation, oracle);
         zab.history().showConfig(zab.now());
     }
@@ -168,15 +164,13 @@ public final class Peer {
         }
         oracle.stepped(zab.now(), roles.role());
         if (!isHalted) {
-            integrity.standalone().stepped();
-            integrity.unused().stepped(roles.role().zabRole().isServing());
+            integrity.stepped(roles.role().zabRole().isServing());
         }
         if (roles.role().zabRole().isServing()) {
             if (!restoration.isInstalling()) {
                 snapshots.beginIfDue();
             }
             restoration.served();
-            history.identity().newcomers().serving();
             integrity.dispute().serves();
         }
         history.memory().ledger().tick(zab.now());
@@ -350,10 +344,10 @@ public final class Peer {
         @Override
         public void on(Event.NotificationReceived event) {
             if (!event.from().equals(zab.self())) {
-                integrity.heard(event.from(), event.notification(), role() instanceof Looking);
+                integrity.heard(event.from(), event.notification());
                 roles.reconsiderVote();
                 role().notified(zab.now(), event.from(), event.notification());
-                if (!(role() instanceof Looking) && !integrity.foreign().excludes(event.from(), event.notification())) {
+                if (!(role() instanceof Looking) && !integrity.ignores(event.from())) {
                     integrity.dispute().heardInRole(event.from(), event.notification());
                 }
             }
@@ -481,7 +475,11 @@ public final class Peer {
 
         @Override
         public void on(Event.Reloaded event) {
+            boolean wasDamaged = history.damage() != null;
             history.reloaded(zab.now(), event.recovered());
+            if (wasDamaged) {
+                integrity.start();
+            }
             zab.history().showConfig(zab.now());
             role().zabRole().reloaded();
             role().reloaded();

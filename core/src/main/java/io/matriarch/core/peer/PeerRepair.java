@@ -7,6 +7,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ final class PeerRepair {
 
     private final ZabContext zab;
     private final History history;
+    private final Supplier<Provenance> provenance;
 
     /** The last notification from each member. */
     private final Map<ServerId, Notification> heard = new TreeMap<>();
@@ -49,7 +52,8 @@ final class PeerRepair {
     private long warnNanos;
     private long giveUpNanos = Long.MAX_VALUE;
 
-    PeerRepair(ZabContext zab) {
+    PeerRepair(ZabContext zab, Supplier<Provenance> provenance) {
+        this.provenance = provenance;
         this.zab = zab;
         this.history = zab.history();
         this.retryNanos = zab.now().nanos();
@@ -187,8 +191,6 @@ final class PeerRepair {
     /** Whether the peer understands repair messages. Equal zxids mean equal transactions only within one ensemble. */
     private boolean canExchange(ServerId peer) {
         Notification n = heard.get(peer);
-        return n != null
-                && n.claim() != null
-                && !n.claim().ensemble().conflictsWith(history.identity().id());
+        return n != null && n.claim() != null && !n.claim().provenance().conflictsWith(provenance.get());
     }
 }

@@ -57,10 +57,10 @@ final class RoleChanges {
 
     /** Called when news about the other voters may have changed this server's own vote, or made its history obsolete. */
     void reconsiderVote() {
-        String reason = integrity.unused().reason();
         if (role instanceof Looking looking) {
             looking.reconsiderVote();
-        } else if (reason != null) {
+        } else if (integrity.isObsolete()) {
+            String reason = "another voter has data, and this server has none";
             become(looking(reason, 0, null), reason);
         }
     }

@@ -1,22 +1,31 @@
 package io.matriarch.core.port;
 
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The facts about a recovered history that tell whether other servers can have more of it (ZAB-21, ZAB-22).
  *
  * @param isDeclaredNew whether an operator has declared that this empty server never had data, so that it may vote at once
+ * @param record null if no release that records admissions has used the directory
  */
-public record HistoryOrigin(StandaloneMark mark, boolean isDeclaredNew) {
+public record HistoryOrigin(
+        StandaloneMark mark,
+        boolean isDeclaredNew,
+        @Nullable DirectoryRecord record) {
     /** An ordinary member of an ensemble. */
-    public static final HistoryOrigin MEMBER = new HistoryOrigin(StandaloneMark.NONE, false);
+    public static final HistoryOrigin MEMBER = new HistoryOrigin(StandaloneMark.NONE, false, null);
+
+    /** The content of the file {@code admissions}: the random identity of this data directory, and the provenance of its history. */
+    public record DirectoryRecord(long directory, Provenance provenance) {}
 
     /**
      * Marks a history that one server has continued without any other member.
      *
      * @param epoch the last epoch in which the server ran alone. Other servers may have the history once currentEpoch is higher
      * @param sharedUpTo the last zxid from before it ran alone, which former peers may also have; {@link Zxid#NONE} for an ensemble of one
-     *     that no former peer can have continued
+     *     without former peers
      * @param sharedEpoch its currentEpoch from before it ran alone
      */
     public record StandaloneMark(long epoch, Zxid sharedUpTo, Kind kind, long sharedEpoch) {
@@ -25,7 +34,7 @@ public record HistoryOrigin(StandaloneMark mark, boolean isDeclaredNew) {
         /** The mode in which the server last ran alone. */
         public enum Kind {
             STANDALONE,
-            /** An ensemble of one. It keeps its ID when new servers join, so that its backups continue. */
+            /** An ensemble of one. Its next ID is related to its last one, so that its backups continue. */
             ONLY_MEMBER,
             /** Probably standalone, according to the files of an older release. A member of an ensemble can have the same files. */
             GUESSED

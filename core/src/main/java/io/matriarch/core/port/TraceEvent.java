@@ -524,9 +524,14 @@ public sealed interface TraceEvent {
     record ForeignHistory(ServerId peer, EnsembleId theirs, EnsembleId ours) implements AtWarn {
         @Override
         public String sentence() {
-            return "has data of ensemble " + ours + ", but server " + peer + " belongs to another ensemble, " + theirs
+            String theirId = theirs.isKnown() ? theirs.toString() : "which has no ID";
+            String proof = ours.conflictsWith(theirs) || !theirs.isKnown()
+                    ? ""
+                    : ". The two histories split when a server lost its disk and was taken for a new one";
+            return "has data of ensemble " + ours + ", but server " + peer + " belongs to another ensemble, " + theirId
+                    + proof
                     + ". Neither server discards its data for the other's, so they do not form a quorum together. Decide which"
-                    + " data to keep. Stop the servers that have the other data and move their version-2 directories away. Then"
+                    + " data to keep. Stop the servers that have the other data, and run 'matriarch set-aside ZOO_CFG' on each. Then"
                     + " start them while a server with the right data is running";
         }
     }

@@ -4,7 +4,6 @@ import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
-import io.matriarch.core.tree.TreeLineage;
 import io.matriarch.server.http.DiskReserve;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Acl;
@@ -41,6 +40,8 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
     private static final NodeRecord ROOT = new NodeRecord("", null, NodeRecord.OPEN_ACL_ID, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     /** Duplicates are searched in this many passes, each of which holds a part of the hashes. */
     private static final int PASSES = 16;
+
+    private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     /** An encoded piece, which the hashes of its {@code count} paths follow. */
     private record Extent(long offset, int length, int count) {}
@@ -139,7 +140,7 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
         SnapshotEncoder.encode(new SnapshotPiece.Tables(Map.of(), Map.of()), out);
         SnapshotEncoder.encodeNodes(List.of(ROOT), out);
         SnapshotEncoder.encodeNodes(nodes, out);
-        nodes.forEach(node -> out.writeLong(TreeLineage.hash(node.path())));
+        nodes.forEach(node -> out.writeLong(hash(node.path())));
         Bytes bytes = out.toBytes();
         DiskReserve.require(file.toAbsolutePath().getParent(), bytes.length());
         extents.add(new Extent(channel.position(), bytes.length() - Long.BYTES * nodes.size(), nodes.size()));
@@ -228,5 +229,14 @@ final class SpooledZnodes implements StoredZnodes, AutoCloseable {
         } catch (IOException e) {
             // The outcome of the restore does not depend on this, and the next start deletes the file.
         }
+    }
+
+    private static long hash(String path) {
+        long hash = ODD_MULTIPLIER;
+        for (int i = 0; i < path.length(); i++) {
+            hash = (hash ^ path.charAt(i)) * ODD_MULTIPLIER;
+            hash ^= hash >>> Integer.SIZE;
+        }
+        return hash;
     }
 }

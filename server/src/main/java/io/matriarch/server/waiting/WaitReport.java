@@ -250,10 +250,10 @@ final class WaitReport {
 
     private @Nullable String problemOf(ServerId voter) {
         EnsembleId foreign = status.integrity().foreignPeers().get(voter);
-        if (foreign != null) {
+        if (foreign != null && foreign.isKnown()) {
             return "it belongs to another ensemble, " + foreign + ", and this server belongs to "
-                    + status.integrity().ensemble() + "; move version-2 aside on the servers whose data you want to"
-                    + " discard";
+                    + status.integrity().ensemble()
+                    + "; stop the servers whose data you give up, and run 'matriarch set-aside ZOO_CFG' on each";
         }
         Contact contact = election.with(voter);
         Obstacle obstacle = contact.obstacle(now);

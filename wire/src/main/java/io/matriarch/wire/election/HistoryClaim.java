@@ -3,6 +3,7 @@ package io.matriarch.wire.election;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
@@ -15,26 +16,29 @@ import org.jspecify.annotations.Nullable;
  * if it disputes: zxid long | digest long | epoch long | upheld boolean
  * optional: incarnation long | heard incarnation long | recipient is new boolean | has znodes boolean
  * optional: recipient is needed boolean
+ * optional: currentEpoch long | last logged long | provenance
  * </pre>
  *
  * @param isBlank whether the sender has never stored a transaction, and so has nothing to lose
  * @param verified the last transaction in the sender's tree; {@link Zxid#NONE} if its history is damaged or disputed
  * @param dispute the digest that the sender disagrees with, if any
  * @param presence null from releases that do not send it
+ * @param stored null from releases that record no admissions
  */
 public record HistoryClaim(
         EnsembleId ensemble,
         boolean isBlank,
         Zxid verified,
         @Nullable Dispute dispute,
-        @Nullable Presence presence) {
+        @Nullable Presence presence,
+        @Nullable Stored stored) {
     private static final int MAGIC = 0x4D545243;
     private static final int MIN_BYTES = 22;
     private static final int PRESENCE_BYTES = 18;
 
     /** A claim without a presence. */
     public HistoryClaim(EnsembleId ensemble, boolean isBlank, Zxid verified, @Nullable Dispute dispute) {
-        this(ensemble, isBlank, verified, dispute, null);
+        this(ensemble, isBlank, verified, dispute, null, null);
     }
 
     /**
@@ -58,9 +62,21 @@ public record HistoryClaim(
         }
     }
 
+    /**
+     * The sender's own history. Its vote may describe that of another server.
+     *
+     * @param lastLogged {@link Zxid#NONE} if the history is damaged
+     */
+    public record Stored(long currentEpoch, Zxid lastLogged, Provenance provenance) {}
+
+    /** The sender's provenance, as far as its release reports one. */
+    public Provenance provenance() {
+        return stored == null ? Provenance.unrecorded(ensemble) : stored.provenance;
+    }
+
     /** Returns a copy with the given presence. */
     public HistoryClaim with(Presence other) {
-        return new HistoryClaim(ensemble, isBlank, verified, dispute, other);
+        return new HistoryClaim(ensemble, isBlank, verified, dispute, other, stored);
     }
 
     /**
@@ -96,7 +112,10 @@ public record HistoryClaim(
                         in.readBoolean(),
                         in.remaining() > 0 && in.readBoolean())
                 : null;
-        return new HistoryClaim(ensemble, isBlank, verified, dispute, presence);
+        Stored stored = presence != null && in.remaining() > 0
+                ? new Stored(in.readLong(), new Zxid(in.readLong()), Provenance.decode(in))
+                : null;
+        return new HistoryClaim(ensemble, isBlank, verified, dispute, presence, stored);
     }
 
     void encode(JuteWriter out) {
@@ -117,6 +136,11 @@ public record HistoryClaim(
             out.writeBoolean(presence.isRecipientNew);
             out.writeBoolean(presence.hasZnodes);
             out.writeBoolean(presence.isRecipientNeeded);
+            if (stored != null) {
+                out.writeLong(stored.currentEpoch);
+                out.writeLong(stored.lastLogged.value());
+                stored.provenance.encode(out);
+            }
         }
     }
 }

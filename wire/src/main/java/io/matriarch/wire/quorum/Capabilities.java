@@ -38,9 +38,9 @@ public final class Capabilities {
         return bits == NONE || in.remaining() < Long.BYTES ? EnsembleId.NONE : new EnsembleId(in.readLong());
     }
 
-    /** Writes the ensemble ID after the capability bits, if there are both. */
-    static void encodeEnsemble(JuteWriter out, int bits, EnsembleId ensemble) {
-        if (bits != NONE && ensemble.isKnown()) {
+    /** Writes the ensemble ID after the capability bits, if there are both. An unknown ID is written only if more fields follow. */
+    static void encodeEnsemble(JuteWriter out, int bits, EnsembleId ensemble, boolean hasMore) {
+        if (bits != NONE && (ensemble.isKnown() || hasMore)) {
             out.writeLong(ensemble.value());
         }
     }

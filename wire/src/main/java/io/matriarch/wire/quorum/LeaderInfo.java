@@ -5,6 +5,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.Provenance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param protocolVersion {@link LearnerInfo#PROTOCOL_VERSION}
  * @param capabilities the capability bits; {@link Capabilities#NONE} for ZooKeeper
  * @param ensemble the leader's ensemble, if known
+ * @param provenance null unless both servers record admissions
  */
-public record LeaderInfo(int protocolVersion, int capabilities, EnsembleId ensemble) {
+public record LeaderInfo(
+        int protocolVersion,
+        int capabilities,
+        EnsembleId ensemble,
+        @Nullable Provenance provenance) {
+    /** A leader that records no admissions. */
+    public LeaderInfo(int protocolVersion, int capabilities, EnsembleId ensemble) {
+        this(protocolVersion, capabilities, ensemble, null);
+    }
+
     /** A leader without an ensemble ID. */
     public LeaderInfo(int protocolVersion, int capabilities) {
         this(protocolVersion, capabilities, EnsembleId.NONE);
@@ -32,15 +43,20 @@ public record LeaderInfo(int protocolVersion, int capabilities, EnsembleId ensem
         JuteReader in = new JuteReader(data);
         int protocolVersion = in.readInt();
         int capabilities = Capabilities.decode(in);
-        return new LeaderInfo(protocolVersion, capabilities, Capabilities.decodeEnsemble(in, capabilities));
+        EnsembleId ensemble = Capabilities.decodeEnsemble(in, capabilities);
+        boolean hasMore = capabilities != Capabilities.NONE && in.remaining() >= Long.BYTES;
+        return new LeaderInfo(protocolVersion, capabilities, ensemble, hasMore ? Provenance.decode(in) : null);
     }
 
-    /** The packet's data: 4 bytes, 12 with capabilities, 20 with an ensemble ID. */
+    /** The packet's data: 4 bytes, 12 with capabilities, 20 with an ensemble ID, and then the provenance. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter(16);
         out.writeInt(protocolVersion);
         Capabilities.encode(out, capabilities);
-        Capabilities.encodeEnsemble(out, capabilities, ensemble);
+        Capabilities.encodeEnsemble(out, capabilities, ensemble, provenance != null);
+        if (provenance != null) {
+            provenance.encode(out);
+        }
         return out.toBytes();
     }
 }

@@ -20,9 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param configVersion the version of the learner's committed configuration
  * @param capabilities the capability bits; {@link Capabilities#NONE} for ZooKeeper
  * @param ensemble the ensemble that the learner's history belongs to, if known
+ * @param directory the identity under which the learner is admitted; null if it records no admissions
  */
 public record LearnerInfo(
-        ServerId sid, int protocolVersion, long configVersion, int capabilities, EnsembleId ensemble) {
+        ServerId sid,
+        int protocolVersion,
+        long configVersion,
+        int capabilities,
+        EnsembleId ensemble,
+        @Nullable Long directory) {
+    /** A learner that records no admissions. */
+    public LearnerInfo(ServerId sid, int protocolVersion, long configVersion, int capabilities, EnsembleId ensemble) {
+        this(sid, protocolVersion, configVersion, capabilities, ensemble, null);
+    }
+
     /** A learner without an ensemble ID. */
     public LearnerInfo(ServerId sid, int protocolVersion, long configVersion, int capabilities) {
         this(sid, protocolVersion, configVersion, capabilities, EnsembleId.NONE);
@@ -52,18 +63,23 @@ public record LearnerInfo(
         int protocolVersion = in.remaining() >= 4 ? in.readInt() : 0;
         long configVersion = in.remaining() >= 8 ? in.readLong() : 0;
         int capabilities = data.length() > 20 ? Capabilities.decode(in) : Capabilities.NONE;
-        return new LearnerInfo(
-                sid, protocolVersion, configVersion, capabilities, Capabilities.decodeEnsemble(in, capabilities));
+        EnsembleId ensemble = Capabilities.decodeEnsemble(in, capabilities);
+        Long directory =
+                capabilities != Capabilities.NONE && in.remaining() >= Long.BYTES ? Long.valueOf(in.readLong()) : null;
+        return new LearnerInfo(sid, protocolVersion, configVersion, capabilities, ensemble, directory);
     }
 
-    /** The packet's data: 20 bytes, 28 with capabilities, 36 with an ensemble ID. */
+    /** The packet's data: 20 bytes, 28 with capabilities, 36 with an ensemble ID, 44 with a directory. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter(28);
         out.writeLong(sid.value());
         out.writeInt(protocolVersion);
         out.writeLong(configVersion);
         Capabilities.encode(out, capabilities);
-        Capabilities.encodeEnsemble(out, capabilities, ensemble);
+        Capabilities.encodeEnsemble(out, capabilities, ensemble, directory != null);
+        if (directory != null) {
+            out.writeLong(directory);
+        }
         return out.toBytes();
     }
 }

@@ -68,6 +68,9 @@ public final class PacketType {
     /** Matriarch only, L to F,O: the ensemble has just received its ID, which takes the place of the zxid (ZAB-20). */
     public static final int ENSEMBLEID = 65;
 
+    /** Matriarch only, L to F,O: the leader's provenance has changed since LEADERINFO (ZAB-21). */
+    public static final int PROVENANCE = 66;
+
     /** Matriarch only, L to F,O: the {@link KeeperMembers} that the leader knows. */
     public static final int KEEPERMEMBERS = 70;
 
@@ -90,6 +93,8 @@ public final class PacketType {
             return "TREELIMIT";
         } else if (type == ENSEMBLEID) {
             return "ENSEMBLEID";
+        } else if (type == PROVENANCE) {
+            return "PROVENANCE";
         } else if (type == KEEPERMEMBERS) {
             return "KEEPERMEMBERS";
         } else if (type == KEEPALIVE) {

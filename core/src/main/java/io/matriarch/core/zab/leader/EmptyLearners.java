@@ -17,13 +17,15 @@ import java.util.TreeSet;
  */
 final class EmptyLearners {
     private final ZabContext zab;
+    private final LearnerAdmission admission;
     private final Set<ServerId> reported = new TreeSet<>();
     private final Set<ServerId> held = new TreeSet<>();
 
     /** The empty voters that have applied ZAB-21 to the configuration that they know. */
     private final Set<ServerId> cautious = new TreeSet<>();
 
-    EmptyLearners(ZabContext zab) {
+    EmptyLearners(ZabContext zab, LearnerAdmission admission) {
+        this.admission = admission;
         this.zab = zab;
         reported.add(zab.self());
     }
@@ -35,8 +37,7 @@ final class EmptyLearners {
                 && !link.isObserver
                 && (!link.has(Capabilities.EMPTY) || isAddedVoterAwaited())
                 && zab.membership().committed().isParticipant(link.sid)
-                && !zab.isEmpty()
-                && !zab.isNewcomer(link.sid);
+                && !admission.isNew(link);
         if (isHeld) {
             held.add(link.sid);
             if (link.has(Capabilities.EMPTY)) {

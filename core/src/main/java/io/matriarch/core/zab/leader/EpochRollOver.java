@@ -161,7 +161,7 @@ public final class EpochRollOver {
             for (ActiveLearner learner : links.active()) {
                 if (canFollow(learner)) {
                     learner.rollOver = Step.OFFERED;
-                    learner.link.sendLeaderInfo(epoch, Capabilities.OUR_CAPABILITIES, EnsembleId.NONE);
+                    learner.link.sendLeaderInfo(epoch, Capabilities.OUR_CAPABILITIES, EnsembleId.NONE, null);
                 }
             }
             supporters.add(membership.self());

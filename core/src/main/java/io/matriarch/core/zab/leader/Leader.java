@@ -43,6 +43,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     private final RoleExit exit = new RoleExit();
     private final LearnerLinks links;
     private final VoterSupport support;
+    private final LearnerAdmission admission;
     private final EmptyLearners emptyLearners;
     private final LeaderDiscovery discovery;
     private final LeaderSynchronization synchronization;
@@ -66,9 +67,10 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
                 isExpected ? zab.now().plusMillis(zab.limits().initMillis() / 2) : VoterSupport.NOBODY_EXPECTED;
         this.support = new VoterSupport(
                 zab.membership(), zab.epochs().current(), zab.history().lastLogged(), expectedUntilNanos);
-        this.emptyLearners = new EmptyLearners(zab);
+        this.admission = new LearnerAdmission(zab, links);
+        this.emptyLearners = new EmptyLearners(zab, admission);
         this.discovery = new LeaderDiscovery(
-                zab.membership(), zab.epochs(), zab.history(), zab.gate(), zab.capabilities(), links, support, exit);
+                zab.membership(), zab.epochs(), admission, zab.gate(), zab.capabilities(), links, support, exit);
         this.synchronization = new LeaderSynchronization(zab, links);
         this.electedNanos = zab.now().nanos();
         enter(Phase.PROMISES);
@@ -225,13 +227,14 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     private void synchronize() {
         ConfigurationActivation.labelFirst(zab, epoch());
-        EnsembleIds.epochBegins(zab);
+        admission.epochBegins();
         zab.epochs().enter(epoch(), zab.history());
         synchronization.enter(epoch());
         enter(Phase.SYNCHRONIZATION);
         zab.out().trace(new TraceEvent.PhaseEntered(phaseName(), epoch()));
         for (LearnerLink link : links.copy()) {
             if (link.state() instanceof LearnerState.AwaitingHistory learner) {
+                admission.admit(link);
                 synchronization.begin(link, learner);
             }
         }
@@ -257,7 +260,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
                 next.acknowledgedNewLeader(link);
             }
         }
-        EnsembleIds.createIfAllPresent(zab, links);
+        admission.established();
         next.start();
     }
 
@@ -283,6 +286,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     @Override
     public void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int reportedEpoch) {
         if (phase == Phase.SYNCHRONIZATION) {
+            admission.admit(link);
             synchronization.begin(link, learner);
         } else if (emptyLearners.holds(link, learner.logEnd(), reportedEpoch)) {
             advanceInDiscovery();
@@ -497,6 +501,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Advances waiting closeSessions, a leadership transfer or an epoch rollover. Called at the end of each step. */
     public void advance() {
         if (broadcast != null && !exit.isDue() && !isReloading) {
+            admission.advance();
             broadcast.advance();
         }
     }

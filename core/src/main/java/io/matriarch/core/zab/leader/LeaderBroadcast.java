@@ -222,6 +222,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     @Override
     public void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int epoch) {
+        discovery.admission().admit(link);
         synchronization.begin(link, learner);
     }
 
@@ -236,11 +237,12 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 new DeferredCommits(zab.membership(), zab.configurations(), zab.self(), commitment.successor());
         KeeperSurvey.refresh(zab, links);
         KeeperSurvey.send(zab, link);
+        link.sendChanges(discovery.admission().provenance());
         ActiveLearner learner = synchronization.end(link, deferred);
         if (learner != null) {
             heartbeats.begin(learner);
             treeLimits.apply();
-            EnsembleIds.learnerJoined(zab, links, link);
+            discovery.admission().joined(link);
         }
     }
 

@@ -3,9 +3,7 @@ package io.matriarch.core.zab.leader;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
-import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.RoleExit;
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
@@ -20,7 +18,7 @@ import java.util.List;
 final class LeaderDiscovery {
     private final Membership membership;
     private final Epochs epochs;
-    private final History history;
+    private final LearnerAdmission admission;
     private final DurabilityGate gate;
     private final int capabilities;
     private final LearnerLinks links;
@@ -30,15 +28,12 @@ final class LeaderDiscovery {
     private long epoch;
     private boolean isSettled;
 
-    /** Whether this leader's history had no ID until a learner reported one. */
-    private boolean hasAdoptedId;
-
     private boolean isPostponed;
 
     LeaderDiscovery(
             Membership membership,
             Epochs epochs,
-            History history,
+            LearnerAdmission admission,
             DurabilityGate gate,
             int capabilities,
             LearnerLinks links,
@@ -46,13 +41,17 @@ final class LeaderDiscovery {
             RoleExit exit) {
         this.membership = membership;
         this.epochs = epochs;
-        this.history = history;
+        this.admission = admission;
         this.gate = gate;
         this.capabilities = capabilities;
         this.links = links;
         this.support = support;
         this.exit = exit;
         this.epoch = epochs.promisedBefore(membership.self()) + 1;
+    }
+
+    LearnerAdmission admission() {
+        return admission;
     }
 
     long epoch() {
@@ -69,14 +68,10 @@ final class LeaderDiscovery {
             throw new MalformedException("acceptedEpoch " + promised + " leaves no higher epoch to use");
         }
         link.introduce(packet, membership.committed().version());
-        if (!EnsembleIds.admit(history.identity(), links, link) || !links.mayEnter(link, packet)) {
+        if (!admission.screen(link) || !links.mayEnter(link, packet)) {
             return;
         }
-        if (!history.identity().id().isKnown() && !history.isBlank() && link.ensemble.isKnown()) {
-            history.identity().adopt(link.ensemble);
-            hasAdoptedId = true;
-        }
-        EnsembleIds.compare(hasAdoptedId ? EnsembleId.NONE : history.identity().id(), membership, link);
+        admission.greeted(link);
         link.becomeAwaitingEpoch();
         support.came(link);
         if (!isSettled) {
@@ -99,10 +94,7 @@ final class LeaderDiscovery {
      */
     void settle() {
         isSettled = true;
-        if (epochs.current() == 0 && history.isBlank()) {
-            // An ID from an interrupted synchronization belongs to a history that this server lacks.
-            history.identity().create();
-        }
+        admission.epochChosen();
         epochs.accept(epoch);
         offer(links.all());
     }
@@ -136,8 +128,7 @@ final class LeaderDiscovery {
         for (LearnerLink link : learners) {
             boolean isAsked = link.state() == LearnerState.Greeting.AWAITING_EPOCH && links.has(link);
             if (isAsked && !isPostponed) {
-                link.becomeAwaitingAckEpoch(
-                        epoch, capabilities, history.identity().id());
+                link.becomeAwaitingAckEpoch(epoch, capabilities, admission.provenance());
             }
         }
     }

@@ -140,8 +140,7 @@ final class LeaderSynchronization {
             return;
         }
         link.feed.reader().logRead(read);
-        if (link.state() instanceof LearnerState.Synchronizing sync
-                && sync.stage() instanceof SyncStage.SearchingLog) {
+        if (link.state() instanceof LearnerState.Synchronizing sync && sync.stage() instanceof SyncStage.SearchingLog) {
             searched(link, sync, read);
         } else if (read.progress() == Event.LogRead.Progress.UNAVAILABLE) {
             abandonLog(link, "the log could not be read to the end");

@@ -13,6 +13,7 @@ import io.matriarch.core.zab.role.PacketSender;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.LeaderInfo;
@@ -44,6 +45,15 @@ final class LearnerLink {
 
     /** Whether the ensemble IDs leave open if the learner's zxids mean the same transactions as the leader's (ZAB-20). */
     boolean isOfUnknownHistory;
+
+    /** A learner whose log ends before this zxid receives a snapshot. */
+    Zxid oldestForDiff = Zxid.ZERO;
+
+    /** The identity under which the learner is admitted; null if it records no admissions. */
+    @Nullable
+    Long directory;
+
+    private @Nullable Provenance sentProvenance;
 
     /** The learner's acceptedEpoch when it connected. */
     long acceptedEpoch;
@@ -85,6 +95,7 @@ final class LearnerLink {
         isObserver = packet.type() == PacketType.OBSERVERINFO;
         capabilities = info.capabilities();
         ensemble = info.ensemble();
+        directory = info.directory();
         acceptedEpoch = new Zxid(packet.zxid()).epoch();
         isOf34 = LearnerInfo.isOf34(packet.data());
     }
@@ -93,9 +104,11 @@ final class LearnerLink {
         state = LearnerState.Greeting.AWAITING_EPOCH;
     }
 
-    void becomeAwaitingAckEpoch(long epoch, int ourCapabilities, EnsembleId ourEnsemble) {
+    void becomeAwaitingAckEpoch(long epoch, int ourCapabilities, Provenance ours) {
         state = LearnerState.Greeting.AWAITING_ACKEPOCH;
-        sendLeaderInfo(epoch, ourCapabilities, ourEnsemble);
+        ensemble = has(Capabilities.IDENTIFIES) ? ours.ensemble() : EnsembleId.NONE;
+        sentProvenance = directory == null ? null : ours;
+        sendLeaderInfo(epoch, ourCapabilities, ensemble, sentProvenance);
     }
 
     LearnerState.AwaitingHistory becomeAwaitingHistory(Zxid logEnd, Now now) {
@@ -200,18 +213,30 @@ final class LearnerLink {
     }
 
     /** Sends LEADERINFO with only those capabilities that the learner also announced. */
-    void sendLeaderInfo(long epoch, int ourCapabilities, EnsembleId ourEnsemble) {
-        if (has(Capabilities.IDENTIFIES) && ourEnsemble.isKnown()) {
-            ensemble = ourEnsemble;
-        }
+    void sendLeaderInfo(long epoch, int ourCapabilities, EnsembleId id, @Nullable Provenance provenance) {
         int shared = capabilities & ourCapabilities & Capabilities.FLAGS;
-        LeaderInfo info = new LeaderInfo(
-                LearnerInfo.PROTOCOL_VERSION, shared, ourEnsemble.isKnown() ? ensemble : EnsembleId.NONE);
+        LeaderInfo info = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, shared, id, provenance);
         send(PacketType.LEADERINFO, Zxid.of(epoch, 0).value(), info.encode());
     }
 
     /** Sends NEWLEADER once this server's currentEpoch and history are durable. */
     void sendNewLeader(long epoch, @Nullable Bytes configuration) {
         packets.whenStored(() -> send(PacketType.NEWLEADER, Zxid.of(epoch, 0).value(), configuration));
+    }
+
+    /** Sends as much of {@code ours} as the learner understands, if that has changed. */
+    void sendChanges(Provenance ours) {
+        if (directory != null) {
+            if (!ours.equals(sentProvenance)) {
+                sentProvenance = ours;
+                send(PacketType.PROVENANCE, 0, ours.encode());
+            }
+        } else if (isActive()
+                && has(Capabilities.IDENTIFIES)
+                && ours.ensemble().isKnown()
+                && !ours.ensemble().equals(ensemble)) {
+            ensemble = ours.ensemble();
+            send(PacketType.ENSEMBLEID, ensemble.value(), null);
+        }
     }
 }

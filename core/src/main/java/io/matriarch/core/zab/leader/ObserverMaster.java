@@ -41,6 +41,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     private final long epoch;
     private final Forwarding forwarding;
     private final LearnerLinks links;
+    private final LearnerAdmission admission;
     private final LeaderSynchronization synchronization;
     private final SessionRoutes routes;
     private final ReplicationLag lag;
@@ -56,6 +57,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
         this.routes = new SessionRoutes(zab.history());
         this.links = new LearnerLinks(
                 zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.history(), zab.out(), this);
+        this.admission = new LearnerAdmission(zab, links);
         this.synchronization = new LeaderSynchronization(zab, links);
         this.lag = new ReplicationLag(zab, links);
         this.treeLimits = new MemberTreeLimits(zab, links);
@@ -119,15 +121,15 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
             throw new MalformedException(PacketType.name(packet.type()) + " on the observer master port");
         }
         link.introduce(packet, zab.membership().committed().version());
-        if (EnsembleIds.admit(zab.history().identity(), links, link) && links.isNewest(link)) {
-            EnsembleIds.compare(zab.history().identity().id(), zab.membership(), link);
+        if (admission.screen(link) && links.isNewest(link)) {
+            admission.compare(link);
             link.becomeAwaitingAckEpoch(
                     epoch,
                     Capabilities.OUR_CAPABILITIES
                             | zab.memoryCapability()
                             | (forwarding.hasExactDigests() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
                             | (forwarding.acceptsKeeperWrites() ? Capabilities.KEEPER : 0),
-                    zab.history().identity().id());
+                    admission.provenance());
         }
     }
 

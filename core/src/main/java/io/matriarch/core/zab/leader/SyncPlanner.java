@@ -51,7 +51,8 @@ final class SyncPlanner {
         boolean canFollow = !link.isOf34
                 || (usual instanceof SyncPlan.Diff diff
                         && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
-        boolean isComparable = !link.isOfUnknownHistory || logEnd.equals(Zxid.ZERO);
+        boolean isComparable =
+                (!link.isOfUnknownHistory || logEnd.equals(Zxid.ZERO)) && !link.oldestForDiff.isAfter(logEnd);
         boolean hasFailed = usual instanceof SyncPlan.FromLog && logFailedThrough.isAfter(logEnd);
         boolean isTooLong = usual instanceof SyncPlan.Diff diff && prefersSnapshot(link, bytesOf(diff.entries()));
         boolean acksTooEarly = !isEstablished && isCountedZooKeeperObserver(link);

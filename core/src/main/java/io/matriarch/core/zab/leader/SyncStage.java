@@ -65,7 +65,8 @@ sealed interface SyncStage {
     sealed interface AfterAck extends AfterNewLeader {}
 
     default boolean canBecome(SyncStage next) {
-        return TRANSITIONS.stream().anyMatch(row -> row.from().isInstance(this) && row.to().isInstance(next));
+        return TRANSITIONS.stream()
+                .anyMatch(row -> row.from().isInstance(this) && row.to().isInstance(next));
     }
 
     /** Whether SNAP was sent, and the learner has not acknowledged the result. */

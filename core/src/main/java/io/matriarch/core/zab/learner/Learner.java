@@ -22,13 +22,10 @@ import io.matriarch.core.zab.role.TransferRequester;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
-import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.KeeperMembers;
-import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.SessionTouch;
@@ -104,20 +101,7 @@ public final class Learner implements ZabRole {
 
     /** Builds FOLLOWERINFO or OBSERVERINFO for {@code leader}, with this server's acceptedEpoch and id (ZAB-7.1). */
     public static QuorumPacket learnerInfo(ZabContext zab, ServerId leader) {
-        long configVersion = zab.membership().committed().version();
-        // A learner without an ID receives a snapshot, which shows whether the leader has its writes (ZAB-22).
-        EnsembleId ensemble = zab.history().isBlank() || zab.hasUnconfirmedWrites()
-                ? EnsembleId.NONE
-                : zab.history().identity().id();
-        int capabilities = zab.capabilities()
-                | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
-                | (zab.membership().isReverted() ? Capabilities.REVERTED : 0)
-                | (zab.isEmpty() ? Capabilities.EMPTY : 0);
-        LearnerInfo us =
-                new LearnerInfo(zab.self(), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble);
-        long promised = Zxid.of(zab.epochs().promisedBefore(leader), 0).value();
-        int type = zab.isObserver() ? PacketType.OBSERVERINFO : PacketType.FOLLOWERINFO;
-        return new QuorumPacket(type, promised, us.encode(), null);
+        return LearnerSynchronization.greeting(zab, leader);
     }
 
     public LinkId link() {
@@ -400,7 +384,7 @@ public final class Learner implements ZabRole {
             case PacketType.PING -> pinged(packet);
             case PacketType.REVALIDATE -> forwarding.revalidated(packet);
             case PacketType.SYNC -> forwarding.synced(packet);
-            case PacketType.ENSEMBLEID -> zab.history().identity().adopt(new EnsembleId(packet.zxid()));
+            case PacketType.ENSEMBLEID, PacketType.PROVENANCE -> synchronization.provenanceChanged(packet);
             case PacketType.TRANSFER -> transfers.received(packet, exit);
             default -> replication.received(packet);
         }

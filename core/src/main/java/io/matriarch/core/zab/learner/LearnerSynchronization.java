@@ -4,7 +4,6 @@ import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
-import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
@@ -21,14 +20,19 @@ import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.Provenance;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.LeaderInfo;
+import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +69,7 @@ final class LearnerSynchronization {
     private int leaderCapabilities;
 
     private boolean isLeaderOf34;
-    private EnsembleId leaderEnsemble = EnsembleId.NONE;
-    private boolean isBlank;
-
-    /** Whether this server has a standalone history, and asks for a snapshot to see if the leader continues it (ZAB-22). */
-    private boolean isUnverified;
+    private Provenance provenance = Provenance.unrecorded(EnsembleId.NONE);
 
     private SynchronizationBuffer buffer;
     private String method = "";
@@ -202,6 +202,34 @@ final class LearnerSynchronization {
 
     // --- discovery (ZAB-7.1) ----------------------------------------------------------------------------------
 
+    static QuorumPacket greeting(ZabContext zab, ServerId leader) {
+        long configVersion = zab.membership().committed().version();
+        int capabilities = zab.capabilities()
+                | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
+                | (zab.membership().isReverted() ? Capabilities.REVERTED : 0)
+                | (zab.guard().isEmpty() ? Capabilities.EMPTY : 0);
+        LearnerInfo us = new LearnerInfo(
+                zab.self(),
+                LearnerInfo.PROTOCOL_VERSION,
+                configVersion,
+                capabilities,
+                zab.guard().idFor(leader),
+                zab.guard().firstDirectory());
+        long promised = Zxid.of(zab.epochs().promisedBefore(leader), 0).value();
+        int type = zab.isObserver() ? PacketType.OBSERVERINFO : PacketType.FOLLOWERINFO;
+        return new QuorumPacket(type, promised, us.encode(), null);
+    }
+
+    /** Handles PROVENANCE or ENSEMBLEID. The leader's provenance is stored only together with its history. */
+    void provenanceChanged(QuorumPacket packet) {
+        provenance = packet.type() == PacketType.ENSEMBLEID
+                ? provenance.with(new EnsembleId(packet.zxid()))
+                : Provenance.decode(new JuteReader(Objects.requireNonNullElse(packet.data(), Bytes.EMPTY)));
+        if (hasHistory()) {
+            zab.guard().follow(end.leader(), provenance);
+        }
+    }
+
     private void discovery(QuorumPacket packet) {
         if (packet.type() != PacketType.LEADERINFO) {
             throw new MalformedException(PacketType.name(packet.type()) + " instead of LEADERINFO");
@@ -209,11 +237,10 @@ final class LearnerSynchronization {
         epoch = new Zxid(packet.zxid()).epoch();
         LeaderInfo info = LeaderInfo.decode(packet.data());
         leaderCapabilities = info.capabilities();
-        leaderEnsemble = info.ensemble();
-        isBlank = history.isBlank();
+        provenance = Objects.requireNonNullElse(info.provenance(), Provenance.unrecorded(info.ensemble()));
         buffer = new SynchronizationBuffer(zab, leaderSupports(Capabilities.TRUNCATES_EXACTLY));
-        if (!isBlank && leaderEnsemble.conflictsWith(history.identity().id())) {
-            exit.because(end + " belongs to another ensemble, " + leaderEnsemble);
+        if (!zab.guard().accept(provenance)) {
+            exit.because(end + " belongs to another ensemble, " + info.ensemble());
             return;
         }
         if (epoch < epochs.accepted()) {
@@ -224,7 +251,7 @@ final class LearnerSynchronization {
             packets.send(link, MemoryReports.treeLimit(zab));
         }
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
-        isUnverified = zab.isHistoryUnshared() && history.identity().isLeaderUnverified() && !leaderEnsemble.isKnown();
+        boolean isUnverified = !info.ensemble().isKnown() && zab.guard().mustCompare(end.leader());
         boolean isComparable = history.isTrusted() && !isUnverified;
         boolean isCounted = epoch > epochs.promisedBefore(end.leader()) && isComparable;
         epochs.accept(epoch);
@@ -254,6 +281,7 @@ final class LearnerSynchronization {
             case PacketType.PROPOSAL -> buffer.propose(new Zxid(packet.zxid()), Proposal.in(packet));
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
+            case PacketType.PROVENANCE -> provenanceChanged(packet);
             case PacketType.NEWLEADER -> newLeader(packet);
             case PacketType.TREELIMIT ->
                 reportTooSmall(TreeLimit.decode(packet.data()).limitBytes());
@@ -279,11 +307,9 @@ final class LearnerSynchronization {
                     "NEWLEADER " + new Zxid(packet.zxid()) + " before the history of epoch " + epoch);
         }
         buffer.completeSnapshot();
-        if (isSnapshotOfAnotherHistory()) {
-            refuse("its snapshot has none of this server's top-level znodes");
-            return;
-        } else if (losesUnconfirmedWrites()) {
-            refuse("its history does not show the writes that this server accepted alone");
+        DataTree snapshot = buffer.tree();
+        if (snapshot != null && zab.guard().refuse(provenance, snapshot)) {
+            exit.because(end + " belongs to another ensemble: its snapshot has none of this server's top-level znodes");
             return;
         }
         Bytes configuration = packet.data();
@@ -318,38 +344,10 @@ final class LearnerSynchronization {
         takeOver();
     }
 
-    /** Whether a snapshot shows what the ensemble IDs cannot, because one side has none (ZAB-20). */
-    private boolean isSnapshotOfAnotherHistory() {
-        DataTree received = buffer.tree();
-        boolean lacksId = leaderEnsemble.isKnown() && !history.identity().id().isKnown() && history.isTrusted();
-        return received != null && (lacksId || isUnverified) && history.tree().cannotLeadTo(received);
-    }
-
-    /** Whether the leader was elected without writes that were acknowledged although no quorum had them (ZAB-22). */
-    private boolean losesUnconfirmedWrites() {
-        StandaloneMark mark = history.identity().mark();
-        if (!zab.hasUnconfirmedWrites() || history.tree().isBare() || (mark.isGuessed() && !leaderEnsemble.isKnown())) {
-            return false;
-        }
-        return !buffer.includesOwnHistory();
-    }
-
-    private void refuse(String reason) {
-        history.identity().refuseHistory(leaderEnsemble, history.lastLogged(), buffer.derivedId());
-        exit.because(end + " belongs to another ensemble: " + reason);
-    }
-
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
-        // A history that only looked standalone has turned out to be this ensemble's (ZAB-22).
-        boolean wasMisjudged = history.identity().mark().isGuessed();
-        if (isBlank || leaderEnsemble.isKnown() || wasMisjudged) {
-            history.identity().adopt(leaderEnsemble);
-        }
-        if (wasMisjudged) {
-            history.identity().shared();
-        }
+        zab.guard().follow(end.leader(), provenance);
         buffer.installSnapshot();
         buffer.logCommitted();
         configurations.see(offered); // if it is older than the pending configuration, that one was abandoned
@@ -363,8 +361,9 @@ final class LearnerSynchronization {
             case PacketType.PROPOSAL -> buffer.propose(new Zxid(packet.zxid()), Proposal.in(packet));
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
+            case PacketType.PROVENANCE -> provenanceChanged(packet);
             case PacketType.UPTODATE -> {
-                history.identity().unmark(); // a quorum has the history now
+                zab.guard().shared();
                 phase = Phase.DONE;
             }
             default -> {}

@@ -4,20 +4,17 @@ import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.tree.DataTree;
-import io.matriarch.core.tree.TreeLineage;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.txn.TxnDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -43,17 +40,10 @@ final class SynchronizationBuffer {
     private Zxid last;
     private @Nullable Zxid truncateTo;
     private @Nullable IncomingTree incoming;
-    private @Nullable OwnTree own;
-    /** Whether a proposal after the snapshot was this server's last transaction; null if none had its zxid. */
-    private @Nullable Boolean hasOwnLast;
 
     private long bufferedBytes;
     private boolean isSnapshot;
     private boolean isBegun;
-
-    /** The facts about this server's tree that ZAB-20 and ZAB-22 need, and that its outline lacks. */
-    private record OwnTree(
-            long digest, EnsembleId derivedId, @Nullable TreeLineage lineage) {}
 
     /** {@code isLeaderOurs} is true for a Matriarch leader, whose snapshots match their zxid exactly (ZAB-R8). */
     SynchronizationBuffer(ZabContext zab, boolean isLeaderOurs) {
@@ -108,29 +98,8 @@ final class SynchronizationBuffer {
     private void makeRoomFor(IncomingTree next) {
         history.setIncomingBytes(next.heapBytes());
         if (!history.hasRoomFor(next.heapBytes())) {
-            release();
+            history.release(clock.now());
         }
-    }
-
-    private void release() {
-        own = ownTree();
-        history.release(clock.now());
-    }
-
-    private OwnTree ownTree() {
-        if (own == null) {
-            DataTree tree = history.tree();
-            own = new OwnTree(
-                    tree.digest(),
-                    history.identity().derivedId(history.lastLogged(), tree),
-                    isSnapshot && zab.hasUnconfirmedWrites() ? new TreeLineage(tree) : null);
-        }
-        return own;
-    }
-
-    /** The ID that this server takes if it refuses the leader's history. */
-    EnsembleId derivedId() {
-        return ownTree().derivedId;
     }
 
     /** Whether the buffered proposals exceed the limit of the log tail. */
@@ -154,7 +123,7 @@ final class SynchronizationBuffer {
             }
             IncomingTree next = new IncomingTree(history, out, end, isLeaderMatriarch, history.tree());
             List<Proposal> pending = List.copyOf(history.pending());
-            release();
+            history.release(clock.now());
             pending.stream().filter(proposal -> !proposal.zxid().isAfter(end)).forEach(next::apply);
             incoming = next;
         }
@@ -226,10 +195,6 @@ final class SynchronizationBuffer {
         long heapBytes = ReplicationMemory.bytesOf(proposal.entry());
         history.buffers().admit(heapBytes);
         bufferedBytes += heapBytes;
-        if (isSnapshot && zxid.equals(history.lastLogged())) {
-            TxnDigest digest = proposal.txn().digest();
-            hasOwnLast = digest == null || digest.value() == ownTree().digest;
-        }
     }
 
     /** The leader's history cannot reach beyond its own epoch, which this server has just accepted. */
@@ -267,22 +232,11 @@ final class SynchronizationBuffer {
         return incoming == null ? truncateTo : null;
     }
 
-    /** Whether the received history visibly includes this server's, all of which must be in its tree (ZAB-22). */
-    boolean includesOwnHistory() {
-        DataTree tree = tree();
-        if (tree == null) {
-            return truncateTo == null || !history.lastLogged().isAfter(truncateTo);
-        }
-        TreeLineage lineage = ownTree().lineage;
-        return hasOwnLast != null ? hasOwnLast : lineage != null && lineage.isIncludedIn(tree);
-    }
-
     /** Replaces this server's history with the snapshot, if one was received. */
     void installSnapshot() {
         if (incoming != null) {
             incoming.install(clock.now(), committed);
             incoming = null;
-            own = null;
         }
     }
 

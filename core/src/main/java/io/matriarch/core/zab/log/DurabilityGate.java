@@ -2,6 +2,7 @@ package io.matriarch.core.zab.log;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.HistoryOrigin;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.quorum.Configuration;
@@ -67,11 +68,15 @@ public final class DurabilityGate {
         out.emit(new Effect.StoreCurrentEpoch(++issued, epoch));
     }
 
-    void storeEnsembleId(EnsembleId ensemble) {
+    public void storeEnsembleId(EnsembleId ensemble) {
         out.emit(new Effect.StoreEnsembleId(++issued, ensemble));
     }
 
-    void storeStandaloneMark(StandaloneMark mark) {
+    public void storeAdmissions(HistoryOrigin.DirectoryRecord record) {
+        out.emit(new Effect.StoreAdmissions(++issued, record));
+    }
+
+    public void storeStandaloneMark(StandaloneMark mark) {
         out.emit(new Effect.StoreStandaloneMark(++issued, mark));
     }
 

@@ -6,6 +6,7 @@ import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.HistoryOrigin;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
@@ -16,6 +17,7 @@ import io.matriarch.core.tree.TreeOutline;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +41,8 @@ public final class History {
     private final Configurations configurations;
     private final ReplicationConfig config;
     private final DigestAlarm digestAlarm;
-    private final EnsembleIdentity identity;
+    private final HistoryOrigin origin;
+    private final EnsembleId recoveredEnsemble;
     private final Deque<Proposal> pending = new ArrayDeque<>();
     private RecentCommits recentCommits;
     /** The zxid of the snapshot that was last loaded or installed. The log cannot be truncated below it. */
@@ -89,7 +92,8 @@ public final class History {
         this.lastInTree = lastLogged;
         this.isTrusted = recovered.isTrusted();
         this.damage = recovered.damage();
-        this.identity = new EnsembleIdentity(gate, recovered.ensemble(), MemberEvidence.checkedMark(recovered));
+        this.origin = MemberEvidence.checkedOrigin(recovered);
+        this.recoveredEnsemble = recovered.ensemble();
         this.appliedCount = recovered.replayedCount();
         this.appliedBytes = recovered.replayedBytes();
         this.recentCommits = windowOf(recovered);
@@ -139,8 +143,14 @@ public final class History {
         return database.replication();
     }
 
-    public EnsembleIdentity identity() {
-        return identity;
+    /** The identity files as they were at startup. */
+    public HistoryOrigin origin() {
+        return origin;
+    }
+
+    /** The ensemble ID as it was at startup. */
+    public EnsembleId recoveredEnsemble() {
+        return recoveredEnsemble;
     }
 
     /** Why the history on disk could not be loaded; null if it could, or has been replaced since. */
@@ -379,7 +389,6 @@ public final class History {
             throw new IllegalStateException("cannot discard a history with " + tree().nodeCount() + " znodes");
         }
         gate.discardHistory(tree().hasEverHadZnodes());
-        identity.discarded();
         pending.clear();
         lastCommitted = Zxid.ZERO;
         lastCommittedEpoch = 0;
@@ -424,8 +433,7 @@ public final class History {
 
     /** Replaces the whole history with a snapshot from the leader. {@code zxid} is its label (ZAB-R13, ZAB-R16). */
     public void replace(Now now, DataTree newTree, long snapshotId, Zxid zxid) {
-        boolean keepsCopy = isRejected || identity.isLeaderUnverified() || tree().isUnrelatedTo(newTree);
-        identity.setLeaderUnverified(false);
+        boolean keepsCopy = isRejected || tree().isUnrelatedTo(newTree);
         gate.installSnapshot(snapshotId, zxid, keepsCopy);
         takeSnapshot(now, newTree, zxid);
     }

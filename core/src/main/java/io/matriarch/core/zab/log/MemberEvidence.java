@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.log;
 
+import io.matriarch.core.port.HistoryOrigin;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.quorum.Configuration;
@@ -16,15 +17,15 @@ import java.util.stream.Stream;
  * Finds the traces of an ensemble in a history whose files were reverted (ADR 7) or look standalone (ZAB-22). The files of an older release
  * look standalone if its election journal was deleted or was not copied.
  */
-public final class MemberEvidence {
+final class MemberEvidence {
     private MemberEvidence() {}
 
-    /** Returns the recovered mark, unless it is a guess that the data contradicts. Call it before the tree shows the current members. */
-    static StandaloneMark checkedMark(Recovered recovered) {
-        StandaloneMark mark = recovered.origin().mark();
-        boolean isWrong =
-                mark.isGuessed() && (listsPeers(configurationText(recovered.tree())) || hasSessionOfMember(recovered));
-        return isWrong ? StandaloneMark.NONE : mark;
+    /** Returns the origin without a guessed mark that the data contradicts. Call it before the tree shows the current members. */
+    static HistoryOrigin checkedOrigin(Recovered recovered) {
+        HistoryOrigin origin = recovered.origin();
+        boolean isWrong = origin.mark().isGuessed()
+                && (listsPeers(configurationText(recovered.tree())) || hasSessionOfMember(recovered));
+        return isWrong ? new HistoryOrigin(StandaloneMark.NONE, origin.isDeclaredNew(), origin.record()) : origin;
     }
 
     /** The version of the configuration in a recovered tree; 0 if it has none. Call it before the tree shows the current members. */
@@ -43,7 +44,7 @@ public final class MemberEvidence {
     }
 
     /** Whether the text of a configuration has more than one server. */
-    public static boolean listsPeers(String configuration) {
+    private static boolean listsPeers(String configuration) {
         return configuration.lines().filter(line -> line.startsWith("server.")).count() > 1;
     }
 

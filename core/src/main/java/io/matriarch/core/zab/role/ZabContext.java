@@ -9,11 +9,13 @@ import io.matriarch.core.request.service.ClientService;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.Standing;
+import io.matriarch.core.zab.identity.HistoryGuard;
 import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.ServerId;
+import java.util.Random;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +41,8 @@ public record ZabContext(
         StepClock clock,
         PacketSender packets,
         TimerLateness lateness,
-        JoinTimeout joinTimeout) {
+        JoinTimeout joinTimeout,
+        HistoryGuard guard) {
     public static ZabContext of(
             ServerId self,
             Standing standing,
@@ -51,6 +54,7 @@ public record ZabContext(
             Epochs epochs,
             History history,
             ClientService clientService,
+            Random random,
             Now now) {
         StepClock clock = new StepClock(now);
         PacketSender packets = new PacketSender(out, gate);
@@ -69,7 +73,8 @@ public record ZabContext(
                 clock,
                 packets,
                 lateness,
-                new JoinTimeout(limits, lateness));
+                new JoinTimeout(limits, lateness),
+                new HistoryGuard(history, epochs, configurations, gate, random));
     }
 
     /** The time of the current step. */
@@ -95,30 +100,6 @@ public record ZabContext(
     /** Whether this server is an observer, which replicates commits but counts toward no quorum (ZAB-15). */
     public boolean isObserver() {
         return membership().isObserver();
-    }
-
-    /** Whether this server has no data and has never joined a leader, as far as its disk shows (ZAB-21). */
-    public boolean isEmpty() {
-        return epochs.current() == 0 && history.isBlank();
-    }
-
-    /** Whether this server has run alone or was recovered, and has joined no other server since (ZAB-22). */
-    public boolean isHistoryUnshared() {
-        long current = epochs.current();
-        return history.identity().mark().epoch() >= current
-                || (current > 0 && history.identity().id().recoveryEpoch() == current);
-    }
-
-    /** Whether this server has begun to pass on writes that it accepted alone, and has not seen a quorum store them (ZAB-22). */
-    public boolean hasUnconfirmedWrites() {
-        return !isHistoryUnshared()
-                && history.isTrusted()
-                && history.identity().mark().covers(history.lastLogged());
-    }
-
-    /** Whether {@code voter} is known never to have acknowledged any of this server's history (ZAB-21). */
-    public boolean isNewcomer(ServerId voter) {
-        return isHistoryUnshared() || history.identity().newcomers().contains(voter);
     }
 
     /** This server's capability bits, combined with its leadership preference. */

@@ -1,0 +1,48 @@
+package io.matriarch.core.zab.identity;
+
+import io.matriarch.wire.Provenance;
+
+/** The history that one server holds. */
+record Holding(Content content, Provenance provenance, HistoryEnd end) {
+    /** What the server would lose with that history. */
+    enum Content {
+        /** It has never joined a leader. */
+        EMPTY,
+        /** It has joined a leader, but has stored no transaction. */
+        EPOCH,
+        /** It has transactions, but no users' data. */
+        SESSIONS,
+        /** It has users' data. */
+        ZNODES,
+        /** It is damaged, or runs software that does not tell. */
+        UNKNOWN
+    }
+
+    /** Whether the server has no transaction, so that it can follow any leader. */
+    boolean isBlank() {
+        return content == Content.EMPTY || content == Content.EPOCH;
+    }
+
+    /** Whether the server is known to have no users' data. */
+    boolean isUnused() {
+        return isBlank() || content == Content.SESSIONS;
+    }
+
+    boolean hasId() {
+        return provenance.ensemble().isKnown();
+    }
+
+    boolean conflictsWith(Holding other) {
+        return provenance.conflictsWith(other.provenance);
+    }
+
+    /** Whether {@code other} was forked from this history, has all of it, and would win an election against it. */
+    boolean isPrefixOf(Holding other) {
+        return other.provenance.continues(provenance, end.zxid()) && other.end.isAfter(end);
+    }
+
+    /** Whether taking the history of {@code leader} loses nothing. */
+    boolean mayFollow(Provenance leader) {
+        return isBlank() || !provenance.conflictsWith(leader) || leader.continues(provenance, end.zxid());
+    }
+}

@@ -1,0 +1,133 @@
+package io.matriarch.wire;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The voters that have joined a history, each with the identity of its first data directory (ZAB-21). A replaced disk does not change the
+ * record. Two records that name different directories for one voter therefore prove that their histories went separate ways.
+ *
+ * @param directories the first directory of each voter; {@link #UNKNOWN} if that voter reported none
+ * @param voters the voters under the last established leader
+ * @param isComplete false if voters may have joined without being recorded. Every voter then counts as admitted
+ */
+public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<ServerId> voters, boolean isComplete) {
+    /** The directory of a ZooKeeper server, of an earlier release, or of a server that has lost its first one. */
+    public static final long UNKNOWN = 0;
+
+    /** The record of a history that no other server has joined. */
+    public static final Admissions NONE = new Admissions(new TreeMap<>(), new TreeSet<>(), true);
+
+    /** The record of a history that ZooKeeper or an earlier release wrote. */
+    public static final Admissions UNRECORDED = NONE.incomplete();
+
+    /** Every notification carries the record. A larger one stays incomplete, which is safe. */
+    private static final int MAX_SERVERS = 64;
+
+    public Admissions {
+        isComplete &= directories.size() <= MAX_SERVERS && voters.size() <= MAX_SERVERS;
+        TreeMap<ServerId, Long> bounded = new TreeMap<>(directories);
+        while (bounded.size() > MAX_SERVERS) {
+            bounded.pollLastEntry();
+        }
+        directories = Collections.unmodifiableSortedMap(bounded);
+        voters = Collections.unmodifiableSortedSet(
+                voters.size() <= MAX_SERVERS ? new TreeSet<>(voters) : new TreeSet<>());
+    }
+
+    /** Whether {@code voter}, whose {@code directory} is empty, has lost nothing: it never joined, or joined with this directory. */
+    public boolean isNew(ServerId voter, long directory) {
+        Long first = directories.get(voter);
+        return first == null ? isComplete : first != UNKNOWN && first == directory;
+    }
+
+    /** Whether the records name different first directories for a voter. */
+    public boolean conflictsWith(Admissions other) {
+        for (Map.Entry<ServerId, Long> entry : directories.entrySet()) {
+            long ours = entry.getValue();
+            long theirs = other.directories.getOrDefault(entry.getKey(), UNKNOWN);
+            if (ours != UNKNOWN && theirs != UNKNOWN && ours != theirs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Adds {@code voter}, unless it was admitted before. */
+    public Admissions admit(ServerId voter, long directory) {
+        return including(Map.of(voter, directory));
+    }
+
+    /** Adds the voters of {@code others} that were not admitted before. */
+    public Admissions including(Map<ServerId, Long> others) {
+        SortedMap<ServerId, Long> all = new TreeMap<>(others);
+        all.putAll(directories);
+        return new Admissions(all, voters, isComplete);
+    }
+
+    /** Completes an incomplete record by admitting all {@code current} voters, any of which may have joined. */
+    public Admissions completed(Collection<ServerId> current) {
+        SortedMap<ServerId, Long> all = new TreeMap<>(directories);
+        current.forEach(voter -> all.putIfAbsent(voter, UNKNOWN));
+        return isComplete ? this : new Admissions(all, voters, true);
+    }
+
+    public Admissions incomplete() {
+        return new Admissions(directories, voters, false);
+    }
+
+    public Admissions withVoters(SortedSet<ServerId> current) {
+        return new Admissions(directories, current, isComplete);
+    }
+
+    static Admissions decode(JuteReader in) {
+        SortedMap<ServerId, Long> directories = new TreeMap<>();
+        for (int left = readCount(in); left > 0; left--) {
+            directories.put(new ServerId(in.readLong()), in.readLong());
+        }
+        SortedSet<ServerId> voters = new TreeSet<>();
+        for (int left = readCount(in); left > 0; left--) {
+            voters.add(new ServerId(in.readLong()));
+        }
+        return new Admissions(directories, voters, in.readBoolean());
+    }
+
+    private static int readCount(JuteReader in) {
+        int count = in.readInt();
+        if (count < 0 || count > MAX_SERVERS) {
+            throw new MalformedException("admissions of " + count + " servers; the limit is " + MAX_SERVERS);
+        }
+        return count;
+    }
+
+    void encode(JuteWriter out) {
+        out.writeInt(directories.size());
+        directories.forEach((voter, directory) -> {
+            out.writeLong(voter.value());
+            out.writeLong(directory);
+        });
+        out.writeInt(voters.size());
+        voters.forEach(voter -> out.writeLong(voter.value()));
+        out.writeBoolean(isComplete);
+    }
+
+    // The generated methods use invokedynamic, which is slow to link during startup.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Admissions that
+                && directories.equals(that.directories)
+                && voters.equals(that.voters)
+                && isComplete == that.isComplete;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(directories, voters, isComplete);
+    }
+}
