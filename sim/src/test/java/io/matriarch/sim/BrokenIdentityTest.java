@@ -5,7 +5,7 @@ import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
-/** Planted defects in the handling of empty disks and standalone histories (ZAB-21 to ZAB-23). */
+/** Planted defects in the handling of empty disks and standalone histories (ZAB-20, ZAB-21). */
 @ReleaseTier
 class BrokenIdentityTest {
     private static DefectAssertions inLostDisks() {
@@ -24,21 +24,21 @@ class BrokenIdentityTest {
     /** ZOOKEEPER-261. */
     @Test
     void aWipedServerThatVotesLikeANewOneIsCaught() {
-        inLostDisks().isCaught(Defect.answers("peer.EmptyVoter.isInDoubt", false));
+        inLostDisks().isCaught(Defect.answers("zab.identity.VotingRules.hasLostDisk", false));
     }
 
     @Test
     void aFormerMemberThatIsConfirmedAsNewIsCaught() {
-        inLostDisks().isCaught(Defect.answers("zab.log.Newcomers.contains", true));
+        inLostDisks().isCaught(Defect.answers("zab.identity.PeerClaim.callsUsNew", true));
     }
 
     @Test
     void aStandaloneHistoryWithoutAnIdIsCaught() {
-        inMerges().isCaught(Defect.answers("peer.StandaloneHistory.isMerging", false));
+        inMerges().isCaught(Defect.answers("zab.identity.StoredIdentity.isMarked", false));
     }
 
     @Test
     void anUnusedEnsembleThatLocksTheDataOutIsCaught() {
-        inMerges().isCaught(Defect.answers("peer.UnusedHistory.isUnused", false));
+        inMerges().isCaught(Defect.answers("zab.identity.SurvivalRules.isObsolete", false));
     }
 }

@@ -304,13 +304,13 @@ public sealed interface Effect {
     /** Stores the ID of the ensemble that the history belongs to (ZAB-20). */
     record StoreEnsembleId(long ticket, EnsembleId ensemble) implements StorageEffect {}
 
-    /** Stores or removes the mark of a history that no other server has (ZAB-22). */
+    /** Stores or removes the mark of a history that no other server has (ZAB-20). */
     record StoreStandaloneMark(long ticket, HistoryOrigin.StandaloneMark mark) implements StorageEffect {}
 
     /** Stores the identity of the data directory and the provenance of its history (ZAB-21). */
     record StoreAdmissions(long ticket, HistoryOrigin.DirectoryRecord record) implements StorageEffect {}
 
-    /** Removes the history, its ensemble ID and currentEpoch, so that the next reload finds a new database (ZAB-23). */
+    /** Removes the history, its ensemble ID and currentEpoch, so that the next reload finds a new database (ZAB-20). */
     record DiscardHistory(long ticket, boolean keepsCopy) implements StorageEffect {}
 
     /**

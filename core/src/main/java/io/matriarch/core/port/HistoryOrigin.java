@@ -5,7 +5,7 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a recovered history that tell whether other servers can have more of it (ZAB-21, ZAB-22).
+ * The facts about a recovered history that tell whether other servers can have more of it (ZAB-20, ZAB-21).
  *
  * @param isDeclaredNew whether an operator has declared that this empty server never had data, so that it may vote at once
  * @param record null if no release that records admissions has used the directory

@@ -41,7 +41,7 @@ public final class EpochFiles {
         highestAccepted = 0;
     }
 
-    /** Allows currentEpoch to start over, because the server discards a history without znodes (ZAB-23). */
+    /** Allows currentEpoch to start over, because the server discards a history without znodes (ZAB-20). */
     void historyDiscarded() {
         lostCurrent = Math.max(lostCurrent, highestCurrent);
         highestCurrent = 0;

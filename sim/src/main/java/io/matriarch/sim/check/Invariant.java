@@ -26,7 +26,7 @@ public enum Invariant {
     RECOVERY("ZAB-18.41: fsynced records survive a crash, and truncated records do not reappear"),
     FOREIGN_HISTORY_KEPT("ZAB-20: a server neither changes nor serves the history of another ensemble"),
     HISTORIES_KEPT_APART(
-            "ZAB-22, ZAB-23: servers with different pasts neither mix nor lose their data, and a single past is served"),
+            "ZAB-20, ZAB-20: servers with different pasts neither mix nor lose their data, and a single past is served"),
     VALID_TRANSACTION("ZAB-10.1: a transaction is valid in the state it was proposed for"),
     READABLE_TRANSACTION("ZAB-1, ZAB-D16: no transaction exceeds the size limit of the wire or the log"),
     SYNC_WITHOUT_HOLES("ZAB-R10, ZAB-D8: synchronization continues a learner's history without gaps"),

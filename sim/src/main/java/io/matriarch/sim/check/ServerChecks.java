@@ -1,5 +1,7 @@
 package io.matriarch.sim.check;
 
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Admissions;
 import static io.matriarch.sim.check.InvariantViolation.require;
 
 import io.matriarch.core.peer.PeerStatus;
@@ -51,7 +53,10 @@ public final class ServerChecks {
     private final LookingChecks attempt;
 
     private boolean isDiskNew;
-    private boolean hasStartedEmpty;
+
+/** The record on this server's disk. */
+private Admissions admissions = Admissions.UNRECORDED;
+
     private boolean mayBeDamaged;
     /** Whether the log can lag behind the served state, as on an observer that keeps transactions only in memory. */
     private boolean mayDiskLag;
@@ -106,7 +111,6 @@ public final class ServerChecks {
 
     /** Resets the checks before a process starts. */
     public void restarted() {
-        hasStartedEmpty = epochs.current() == 0;
         wire.restarted();
         votes.restarted();
         local.restarted();
@@ -140,10 +144,8 @@ public final class ServerChecks {
         isDiskNew = true;
     }
 
-    /** Returns false if this server started empty and has never heard from {@code other}, which it then considers new (ZAB-21). */
-    public boolean knowsOf(int other) {
-        return !hasStartedEmpty || votes.hasHeard(other);
-    }
+/** Returns false if this server would take {@code other} for new after the loss of its disk, which the fault model excludes. */
+public boolean knowsOf(int other) { return !admissions.isNew(new ServerId(other), Admissions.UNKNOWN); }
 
     /** Files were corrupted or deleted while no process ran. */
     public void filesDamaged() {
@@ -234,6 +236,7 @@ public final class ServerChecks {
 
     public void done(Effect.StorageEffect effect) {
         log.done(effect);
+if (effect instanceof Effect.StoreAdmissions store) { admissions = store.record().provenance().admissions(); }
         if (isDiskNew
                 && (effect instanceof Effect.StoreCurrentEpoch
                         || (mayDiskLag && effect instanceof Effect.InstallSnapshot))) {

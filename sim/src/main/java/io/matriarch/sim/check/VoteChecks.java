@@ -160,10 +160,6 @@ public final class VoteChecks {
         return vote.zxid().counter() == 0 && zxid > log.lastForced() && Zxids.epoch(zxid) <= epochs.current();
     }
 
-    /** Returns whether this process has received a notification from {@code other}. */
-    boolean hasHeard(int other) {
-        return heard.containsKey(other);
-    }
 
     /** Records that this voter connected as a follower, which overrides its earlier notifications. */
     void joined(int voter) {

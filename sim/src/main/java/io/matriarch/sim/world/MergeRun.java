@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * A run whose servers start on data directories with different pasts: standalone servers, copies, former members, and the result of
- * {@code matriarch recover} (ZAB-20 to ZAB-23). They start in any order and crash meanwhile.
+ * {@code matriarch recover} (ZAB-20, ZAB-21). They start in any order and crash meanwhile.
  *
  * <p>Equal zxids can mean different transactions here, so the other checks, which know only one history, do not apply. Instead, every
  * znode that any history acknowledged must still be in the tree of a server, and the serving servers must have equal trees. If only one
@@ -49,8 +49,6 @@ final class MergeRun {
     private final PastHistories histories;
     private boolean hasOneHistory = true;
     private boolean isGrown;
-    private boolean isEnsembleOfOne;
-    private boolean hasAmbiguousCopies;
     private boolean hasCrashes;
 
     private MergeRun(World world, RandomSource random) {
@@ -129,8 +127,6 @@ final class MergeRun {
                         histories.standalone(random.hits(0.7) ? PastHistories.EMPTY : files.get(0), random.below(3)));
             }
         }
-        // Only new servers can receive the former ID together with the history.
-        hasOneHistory &= !hasAmbiguousCopies || Collections.frequency(files, files.get(0)) == voters;
         return files;
     }
 
@@ -157,8 +153,7 @@ final class MergeRun {
         SortedMap<String, Bytes> result = files;
         for (int turns = 1 + random.below(2); turns > 0; turns--) {
             int znodes = random.below(4) - 1;
-            isEnsembleOfOne = random.hits(0.5);
-            result = isEnsembleOfOne ? histories.onlyMember(result, znodes) : histories.standalone(result, znodes);
+            result = random.hits(0.5) ? histories.onlyMember(result, znodes) : histories.standalone(result, znodes);
         }
         return result;
     }
@@ -167,11 +162,7 @@ final class MergeRun {
         return switch (random.weighted(4, 2, 2)) {
             case 0 -> PastHistories.EMPTY;
             case 1 -> histories.standalone(PastHistories.EMPTY, random.below(2) - 1);
-            default -> {
-                // A copy cannot tell the grown ensemble from its former peers if both have its ID.
-                hasAmbiguousCopies |= isEnsembleOfOne;
-                yield original;
-            }
+            default -> original;
         };
     }
 
@@ -223,8 +214,8 @@ final class MergeRun {
                     () -> serving().size() == world.hosts().size() && areEqual(serving()));
             await("a write to be acknowledged", this::acceptsWrites);
         } else {
-            // A restart can make an empty server forget that it is new. It then waits for an operator (ZAB-21).
-            if ((isGrown || hasAmbiguousCopies) && !hasCrashes) {
+            // After a crash, each history can be left without a quorum.
+            if (isGrown && !hasCrashes) {
                 await("one of the histories to serve", () -> !serving().isEmpty());
             }
             runFor(CONFLICT_MILLIS);

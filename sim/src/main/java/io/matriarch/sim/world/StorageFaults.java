@@ -192,7 +192,7 @@ final class StorageFaults {
                 && world.hosts().stream().allMatch(each -> each.seenEpoch() > 0);
     }
 
-    /** An ensemble that has never had znodes would give way to the foreign data (ZAB-23). */
+    /** An ensemble that has never had znodes would give way to the foreign data (ZAB-20). */
     private boolean isIdentified() {
         return world.hosts().stream()
                 .allMatch(each -> each.isUp()

@@ -73,13 +73,13 @@ public final class Epochs {
         }
     }
 
-    /** Resets currentEpoch, because the history that it describes is being discarded (ZAB-23). */
+    /** Resets currentEpoch, because the history that it describes is being discarded (ZAB-20). */
     public void forgetCurrent() {
         current = 0;
         storedCurrent = 0;
     }
 
-    /** Returns to {@code epoch}, because this server was alone in all later ones and logged nothing in them (ZAB-22). */
+    /** Returns to {@code epoch}, because this server was alone in all later ones and logged nothing in them (ZAB-20). */
     public void revertCurrent(long epoch) {
         if (epoch > current) {
             throw new IllegalStateException("currentEpoch " + current + " cannot be reverted to " + epoch);

@@ -383,7 +383,7 @@ public final class History {
         out.emit(new Effect.ReloadDatabase());
     }
 
-    /** Replaces a history that has no znodes with a new database, which is then reloaded (ZAB-23). */
+    /** Replaces a history that has no znodes with a new database, which is then reloaded (ZAB-20). */
     public void discard(EffectSink out) {
         if (isReleased || !tree().isBare()) {
             throw new IllegalStateException("cannot discard a history with " + tree().nodeCount() + " znodes");

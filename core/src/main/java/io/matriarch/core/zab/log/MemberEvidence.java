@@ -14,7 +14,7 @@ import io.matriarch.wire.txn.Txn;
 import java.util.stream.Stream;
 
 /**
- * Finds the traces of an ensemble in a history whose files were reverted (ADR 7) or look standalone (ZAB-22). The files of an older release
+ * Finds the traces of an ensemble in a history whose files were reverted (ADR 7) or look standalone (ZAB-20). The files of an older release
  * look standalone if its election journal was deleted or was not copied.
  */
 final class MemberEvidence {
