@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class OverloadLog {
     private static final long INTERVAL_MILLIS = 60_000;
     private static final int SUBJECTS_PER_INTERVAL = 20;
+    /** The most often that a line is built only for {@link #recent}. */
+    private static final long REFRESH_MILLIS = 1_000;
 
     private final Map<Overload, Entry> entries = new EnumMap<>(Overload.class);
 
@@ -21,6 +23,7 @@ public final class OverloadLog {
         long count;
         long intervalStartMillis;
         long lastMillis;
+        long lineMillis;
 
         @Nullable
         String lastLine;
@@ -45,8 +48,12 @@ public final class OverloadLog {
             entry.intervalStartMillis = wallMillis;
             entry.logged.clear();
         }
-        if (entry.logged.size() < SUBJECTS_PER_INTERVAL && entry.logged.add(subject)) {
+        boolean isLogged = entry.logged.size() < SUBJECTS_PER_INTERVAL && entry.logged.add(subject);
+        if (isLogged || Math.abs(wallMillis - entry.lineMillis) >= REFRESH_MILLIS) {
             entry.lastLine = text.get();
+            entry.lineMillis = wallMillis;
+        }
+        if (isLogged) {
             out.trace(
                     new TraceEvent.Warning(topicOf(cause), entry.lastLine + " (" + entry.count + " since the start)"));
         }
@@ -57,7 +64,7 @@ public final class OverloadLog {
         return entryOf(cause).count;
     }
 
-    /** The last line that was logged for the cause, or null if the cause has not occurred within a minute. */
+    /** Describes the latest occurrence, even if it was not logged. Returns null if there was none within a minute. */
     public @Nullable String recent(Overload cause, long wallMillis) {
         Entry entry = entryOf(cause);
         return Math.abs(wallMillis - entry.lastMillis) < INTERVAL_MILLIS ? entry.lastLine : null;

@@ -56,4 +56,16 @@ class OverloadLogTest {
         assertThat(log.recent(Overload.TREE_FULL, START + 89_999)).isEqualTo("subject 1");
         assertThat(log.recent(Overload.TREE_FULL, START + 90_000)).isNull();
     }
+
+    @Test
+    void theRecentLineDescribesAnOccurrenceThatWasNotLogged() {
+        log.add(Overload.LEARNER_TOO_SMALL, 1, START, lines::add, () -> "50 MB");
+        log.add(Overload.LEARNER_TOO_SMALL, 1, START + 1_000, lines::add, () -> "87 MB");
+        log.add(Overload.LEARNER_TOO_SMALL, 1, START + 1_999, lines::add, () -> {
+            throw new AssertionError("a client that retries must not cost a line each time");
+        });
+
+        assertThat(log.recent(Overload.LEARNER_TOO_SMALL, START + 2_000)).isEqualTo("87 MB");
+        assertThat(lines).hasSize(1);
+    }
 }
