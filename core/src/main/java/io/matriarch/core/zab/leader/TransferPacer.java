@@ -77,7 +77,8 @@ final class TransferPacer {
     }
 
     private void committedIn(long nanos) {
-        boolean hasTransfer = links.active().size() < links.all().size();
+        boolean hasTransfer = links.active().size() < links.all().size()
+                && links.hasAny(link -> link.state() instanceof LearnerState.Synchronizing);
         latestNanos = nanos;
         if (usualNanos == 0) {
             usualNanos = nanos;

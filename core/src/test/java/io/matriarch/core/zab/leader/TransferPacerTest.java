@@ -3,9 +3,11 @@ package io.matriarch.core.zab.leader;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.Overload;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.zab.leader.BusyLeader.Kind;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** ZAB-R36: a synchronization pauses while commits are slower than usual. */
@@ -82,5 +84,36 @@ class TransferPacerTest {
         commitIn(SLOW_MILLIS, 5);
 
         assertThat(pauseMillis(active)).isZero();
+    }
+
+    @Test
+    void r36_aMemberThatStaysOutIsNoTransfer() {
+        assertThat(pauseAfter(50, USUAL_MILLIS)).isZero();
+        joining.disconnects();
+        ScriptedLearner small = leader.server.learner(9).ofOursThatLimitsTree().ofObservers();
+        small.followerInfo(2).reportsTreeLimit(1).ackEpoch(-1, z(2, 1));
+        commitIn(SLOW_MILLIS, 40);
+
+        assertThat(leader.count(Overload.LEARNER_TOO_SMALL)).isOne();
+        assertThat(pauseMillis(leader.connect(Kind.FOLLOWER, z(2, 1))))
+                .as("the next transfer starts slowly, by the current latency")
+                .isBetween(3 * SLOW_MILLIS, 4 * SLOW_MILLIS);
+    }
+
+    @Test
+    void r36_thePauseDoublesAboveTwiceTheUsualLatency_upToFourCommits() {
+        assertThat(pauseAfter(50, 2 * USUAL_MILLIS)).isZero();
+
+        assertThat(IntStream.range(0, 7).map(i -> pauseAfter(1, 8))).containsExactly(1, 2, 4, 8, 16, 32, 32);
+        assertThat(pauseAfter(1, USUAL_MILLIS)).isEqualTo(28);
+    }
+
+    @Test
+    void r36_aCommitThatIsStillOutstandingCounts() {
+        pauseAfter(50, USUAL_MILLIS);
+        leader.proposeOverwrite(0);
+        leader.server.afterMillis(16);
+
+        assertThat(pauseMillis(joining)).isEqualTo(2);
     }
 }
