@@ -211,6 +211,11 @@ public final class Peer {
         return clientService.requestBytes();
     }
 
+    /** Whether the leader does not synchronize this server until the tree fits into its heap. */
+    public boolean isTooSmall() {
+        return roles.role().zabRole() instanceof Learner learner && learner.isTooSmall();
+    }
+
     /** Whether the host should stop reading from the leader until a later step. */
     public boolean isSaturated() {
         return roles.role().zabRole().isSaturated();

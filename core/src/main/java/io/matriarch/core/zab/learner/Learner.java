@@ -143,6 +143,11 @@ public final class Learner implements ZabRole {
         return isServing() ? "broadcast" : "synchronization";
     }
 
+    /** Whether this server waits until the tree fits into its heap. */
+    public boolean isTooSmall() {
+        return synchronization.isTooSmall();
+    }
+
     /** The reason why this role must end; null if there is none. */
     public @Nullable String exitReason() {
         return exit.reason();

@@ -73,6 +73,7 @@ final class LearnerSynchronization {
 
     private SynchronizationBuffer buffer;
     private String method = "";
+    private boolean wasTooSmall;
     /** The configuration from NEWLEADER, which is committed at UPTODATE. */
     private @Nullable Configuration offered;
 
@@ -293,7 +294,13 @@ final class LearnerSynchronization {
         }
     }
 
+    /** Whether the leader withholds its history, because the tree does not fit into this heap (ZAB-R39). */
+    boolean isTooSmall() {
+        return wasTooSmall && method.isEmpty();
+    }
+
     private void reportTooSmall(long treeBytes) {
+        wasTooSmall = true;
         zab.report(
                 Overload.LEARNER_TOO_SMALL,
                 zab.self().value(),

@@ -139,7 +139,10 @@ class MemberTreeLimitsTest {
                 .singleElement()
                 .asString()
                 .contains("200 KB", "-Xmx");
-        upstream.diff(z(1, 2)).newLeader(2).upToDate();
+        assertThat(small.peer().isTooSmall()).isTrue();
+        upstream.diff(z(1, 2));
+        assertThat(small.peer().isTooSmall()).isFalse();
+        upstream.newLeader(2).upToDate();
         assertThat(small.status().isServing()).isTrue();
     }
 }
