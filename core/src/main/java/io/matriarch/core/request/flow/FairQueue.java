@@ -29,10 +29,6 @@ public final class FairQueue<T> {
         return places.isEmpty();
     }
 
-    public boolean contains(T item) {
-        return places.containsKey(item);
-    }
-
     public void add(T item, long weight) {
         Place<T> place = new Place<>(item, weight, virtualTime + weight, added++);
         if (places.putIfAbsent(item, place) != null) {

@@ -19,8 +19,6 @@ class FairQueueTest {
         List.of(3, 1, 4, 2).forEach(item -> queue.add(item, 10));
         queue.remove(4);
 
-        assertThat(queue.contains(4)).isFalse();
-        assertThat(queue.contains(1)).isTrue();
         assertThatThrownBy(() -> queue.add(1, 5)).isInstanceOf(IllegalStateException.class);
         assertThat(Stream.generate(() -> queue.poll(item -> true)).limit(4)).containsExactly(3, 1, 2, null);
         assertThat(queue.isEmpty()).isTrue();
