@@ -2,11 +2,13 @@ package io.matriarch.core.request.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.HeapLedger;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
@@ -211,6 +213,68 @@ class WriteAdmissionTest {
             commit(random.nextInt(2));
         }
         assertThat(tree.digestMismatches()).isZero();
+    }
+
+    @Test
+    void aSessionIsQuietOnlyOnceItsProposalsHaveCommitted() {
+        long other = session();
+        propose(other, overwrite("/data", 20_000));
+        propose(other, overwrite("/data", 1));
+        IntStream.range(0, 100).forEach(i -> propose(producer, overwrite("/data", 100_000)));
+        IntStream.range(0, 1_000).forEach(i -> propose(producer, overwrite("/data", 1)));
+        assertThat(propose(producer, overwrite("/data", 1))).as("a small write").isZero();
+        assertThat(propose(other, overwrite("/data", 5_000))).isEqualTo(ErrorCode.OPERATION_TIMEOUT);
+
+        commit(1);
+        assertThat(propose(other, overwrite("/data", 5_000))).isZero();
+    }
+
+    @Test
+    void proposalsBorrowOnlyTheMemoryThatOutputDoesNotUse() {
+        long writeBytes = 2 * HeapEstimate.ofArray(50_000); // the request and its transaction
+        long spareBytes = limits.ledger().spareBytes(0);
+        long shareBytes = limits.ledger().limitBytes(HeapLedger.Buffer.REPLICATION) / 3;
+        for (long outputBytes : new long[] {0, spareBytes / 2, spareBytes}) {
+            limits.ledger().setOpenOutputBytes(outputBytes / 2);
+            limits.ledger().setHostOutputBytes(outputBytes / 2);
+            long accepted = IntStream.range(0, 100)
+                    .filter(i -> propose(producer, overwrite("/data", 50_000)) == ErrorCode.OK)
+                    .count();
+            commit(uncommitted.size());
+
+            assertThat(accepted - (shareBytes + spareBytes - outputBytes) / writeBytes)
+                    .isBetween(-1L, 1L);
+        }
+    }
+
+    @Test
+    void aRejectedProposalIsLoggedWithAShortPrintablePath() {
+        String path = "/a\n" + "b".repeat(200_000);
+        IntStream.range(0, 100).forEach(i -> propose(producer, overwrite("/data", 100_000)));
+        for (Request op : List.of(
+                create(path, 0, 0),
+                overwrite(path, 0),
+                new Request.SetAcl(path, Acl.OPEN, -1),
+                new Request.Delete(path, -1),
+                new Request.Multi(List.of(new Request.Check(path, -1))))) {
+            propose(++sessions, new Request.CreateSession(1000));
+            log.clear();
+
+            assertThat(propose(sessions, op)).isEqualTo(ErrorCode.OPERATION_TIMEOUT);
+            assertThat(log).singleElement().asString().contains("OperationTimeout", "/a?b", "b...").hasSizeLessThan(600);
+        }
+    }
+
+    @Test
+    void aMultiFailsAtItsFirstOperationThatGrowsAFullTree() {
+        limits = new MemoryLimits(new MemoryBudget(16 << 20, tree.heapBytes()), tree::heapBytes);
+        preparation = lead();
+        Request check = new Request.Check("/data", -1);
+        propose(producer, new Request.Multi(List.of(check, create("/a", 100, 0), create("/b", 100, 0))));
+
+        assertThat(((MultiTxn) uncommitted.getLast().body()).parts())
+                .map(part -> errorOf(part.body()))
+                .containsExactly(ErrorCode.OK, ErrorCode.BAD_ARGUMENTS, ErrorCode.RUNTIME_INCONSISTENCY);
     }
 
     private void assertThatLocksWork() {

@@ -8,6 +8,7 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.zab.leader.BusyLeader.Kind;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +91,45 @@ class ReplicationLagTest {
 
         assertThat(leader.count(Overload.COMMIT_DELAYED)).isOne();
         assertThat(leader.warnings()).singleElement().asString().contains("quorum", "1, 2.");
+    }
+
+    @Test
+    void r36_aFollowerIsListedAsLaggingUntilItHasCaughtUp() {
+        ScriptedLearner slow = leader.join(Kind.FOLLOWER);
+        leader.write(1, 0);
+        leader.pass(TICK / 2, slow);
+        assertThat(leader.server.peer().inspection().lagging()).isEmpty();
+        leader.pass(TICK, slow);
+        assertThat(leader.server.peer().inspection().lagging()).containsExactly(1L);
+        assertThat(leader.count(Overload.LEARNER_BEHIND)).isOne();
+
+        leader.pass(TICK / 2, slow.ack(leader.committed()));
+        assertThat(leader.server.peer().inspection().lagging()).isEmpty();
+    }
+
+    @Test
+    void r36_aSynchronizationThatTheQuorumNeedsSwitchesToASnapshotAtOnce() {
+        leader.write(10, 3_000);
+        ScriptedLearner slow = leader.connect(Kind.FOLLOWER, z(2, 1));
+        leader.write(10, 500_000);
+        leader.healthy.disconnects();
+        leader.pass(TICK / 2);
+
+        assertThat(slow.got()).endsWith("CLOSED");
+        assertThat(leader.warnings()).anyMatch(text -> text.contains("Restarting") && text.contains("server 1"));
+    }
+
+    @Test
+    void r36_aLearnerThatLetsResponsesPileUpIsDisconnected() {
+        ScriptedLearner slow = leader.join(Kind.OBSERVER);
+        leader.write(10, 3_000);
+        for (int i = 0; i < 20_001; i++) {
+            slow.forwards(BusyLeader.SESSION, i, new Request.Sync("/"));
+        }
+        leader.pass(2 * TICK, slow);
+
+        assertThat(leader.warnings()).anyMatch(text -> text.contains("Disconnecting") && text.contains("packets wait"));
+        assertThat(slow.got()).endsWith("CLOSED");
     }
 
     @ParameterizedTest
