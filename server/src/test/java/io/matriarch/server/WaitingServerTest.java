@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.config.KeyStoreFile;
@@ -405,6 +406,20 @@ class WaitingServerTest {
                 .startsWith("no leader: 2 of 2 voters are needed, and no reachable voter has a database. About this"
                         + " server: it has no database and cannot vote")
                 .contains(". About server 2: it has no database and cannot vote");
+    }
+
+    @Test
+    void aServerThatIsTooSmallForTheTreeDoesNotClaimToSynchronize() throws Exception {
+        List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
+        Consumer<ServerConfig.Builder> large = config -> config.memory(new MemoryBudget(256 << 20, 100_000));
+        start(2, members, large);
+        assertThat(start(3, members, large).server().awaitServing(Duration.ofSeconds(60)))
+                .isTrue();
+        Told small = start(1, members, config -> config.memory(new MemoryBudget(256 << 20, 10)));
+
+        assertThat(small.reportWith("not up to date"))
+                .contains("too small", "-Xmx")
+                .doesNotContain("synchronizing");
     }
 
     @Test

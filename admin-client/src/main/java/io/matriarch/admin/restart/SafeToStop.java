@@ -2,6 +2,7 @@ package io.matriarch.admin.restart;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,9 @@ public record SafeToStop(boolean isSafe, String reason) {
     }
 
     private static String activityOf(ServerReport server) {
+        if (server.warnings().contains(OverloadCount.TOO_SMALL)) {
+            return "too small for the tree";
+        }
         boolean isJoining = server.role() == PeerState.FOLLOWING || server.role() == PeerState.LEADING;
         return isJoining ? "synchronizing" : "looking for a leader";
     }

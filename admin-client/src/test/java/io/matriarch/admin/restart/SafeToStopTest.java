@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,35 @@ class SafeToStopTest {
                 null,
                 0,
                 0);
+    }
+
+    @Test
+    void aVoterThatIsTooSmallIsNotCalledSynchronizing() {
+        ServerReport plain = synchronizing(1);
+        ServerReport small = new ServerReport(
+                plain.address(),
+                1L,
+                null,
+                plain.version(),
+                plain.role(),
+                false,
+                plain.epoch(),
+                plain.zxid(),
+                0,
+                null,
+                plain.standing(),
+                0,
+                0,
+                List.of(OverloadCount.TOO_SMALL),
+                null,
+                null,
+                List.of(),
+                List.of());
+
+        assertThat(judge(ensemble(small, following(2, ZXID), leading(3, ZXID)), 2)
+                        .reason())
+                .contains("too small")
+                .doesNotContain("synchronizing");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param isRecent whether an occurrence within the last minute was worth a log line
  * @param isRoutine whether these are waits that a healthy server has too, and none of them was long recently
  * @param isAboutClient whether the log line can reveal a path, a session or a client's address
- * @param line the last log line; empty if it is not recent or is withheld
+ * @param line the message of the latest occurrence; empty if it is not recent or is withheld
  */
 @Internal
 public record OverloadCount(
@@ -29,6 +29,8 @@ public record OverloadCount(
         String line) {
     /** Starts each count in the response of a standalone server, which is not one JSON object. */
     public static final String LINE_PREFIX = "overload: ";
+    /** The warning of a server for as long as the leader does not synchronize it (ZAB-R39). */
+    public static final String TOO_SMALL = "its heap is too small for the tree; delete znodes, or raise its -Xmx";
 
     private static final Set<Overload> WAITS = Set.of(Overload.REQUEST_DELAYED, Overload.RESPONSE_DELAYED);
     private static final Set<Overload> ABOUT_SERVERS = Set.of(

@@ -9,6 +9,7 @@ import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.link.Contact;
 import io.matriarch.server.link.Contacts;
 import io.matriarch.server.link.Obstacle;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -38,6 +39,7 @@ final class WaitReport {
     private final Contacts quorum;
     private final Set<ServerId> swapped;
     private final boolean hasDatabase;
+    private final boolean isTooSmall;
     private final long now;
     private final List<ServerId> availableVoters = new ArrayList<>();
 
@@ -47,9 +49,16 @@ final class WaitReport {
      * @param ways the state of the connections to the other servers
      * @param swapped the servers whose election port refuses connections while their quorum port accepts them
      * @param hasDatabase whether this server has a database and can therefore vote
+     * @param isTooSmall whether the leader keeps this server out because of its heap
      * @param now the monotonic time, in nanoseconds
      */
-    WaitReport(PeerStatus status, WaitWatch.Ways ways, Set<ServerId> swapped, boolean hasDatabase, long now) {
+    WaitReport(
+            PeerStatus status,
+            WaitWatch.Ways ways,
+            Set<ServerId> swapped,
+            boolean hasDatabase,
+            boolean isTooSmall,
+            long now) {
         this.status = status;
         this.members = status.configuration();
         this.self = status.self();
@@ -57,6 +66,7 @@ final class WaitReport {
         this.election = ways.election();
         this.quorum = ways.quorum();
         this.hasDatabase = hasDatabase;
+        this.isTooSmall = isTooSmall;
         this.swapped = swapped;
         this.now = now;
         for (ServerId voter : membership.active().voters()) {
@@ -162,11 +172,17 @@ final class WaitReport {
                 "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
                         + whyNotJoined();
             case FOLLOWING, OBSERVING ->
-                "not up to date for " + seconds + " s: server " + status.leader()
-                        + " is the leader, and this server is still synchronizing (" + status.phase()
-                        + "); a large snapshot takes time, otherwise check the network and the disks of both servers";
+                "not up to date for " + seconds + " s: server " + status.leader() + " is the leader, and "
+                        + whyNotUpToDate();
             case LOOKING -> "no leader for " + seconds + " s: " + count();
         };
+    }
+
+    private String whyNotUpToDate() {
+        return isTooSmall
+                ? "this server cannot join: " + OverloadCount.TOO_SMALL
+                : "this server is still synchronizing (" + status.phase()
+                        + "); a large snapshot takes time, otherwise check the network and the disks of both servers";
     }
 
     private String whyNotJoined() {

@@ -8,6 +8,7 @@ import io.matriarch.server.link.Contacts;
 import io.matriarch.server.link.Dialler;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.server.link.Obstacle;
+import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ public final class WaitWatch {
 
     private final EventLoop loop;
     private final Supplier<@Nullable PeerStatus> status;
+    private final BooleanSupplier isTooSmall;
     private final EventQueue events;
     private final Ways ways;
     private final Losses losses = new Losses();
@@ -71,7 +74,19 @@ public final class WaitWatch {
      * @param status supplies the core's status, or null if the core has not started
      */
     public WaitWatch(EventLoop loop, Supplier<@Nullable PeerStatus> status, EventQueue events, Ways ways) {
+        this(loop, status, () -> false, events, ways);
+    }
+
+    /** Creates an inactive watch that also reports when this server's heap is too small for the tree. */
+    @Internal
+    public WaitWatch(
+            EventLoop loop,
+            Supplier<@Nullable PeerStatus> status,
+            BooleanSupplier isTooSmall,
+            EventQueue events,
+            Ways ways) {
         this.loop = loop;
+        this.isTooSmall = isTooSmall;
         this.status = status;
         this.events = events;
         this.ways = ways;
@@ -103,7 +118,7 @@ public final class WaitWatch {
         return now == null ? null : report(now, Set.of()).text(seconds(), hasServed);
     }
 
-    /** Returns a pointer to {@code matriarch recover} if the quorum has been lost for minutes. May be called from any thread. */
+    /** Returns a warning if the quorum has been lost for minutes, or the heap is too small. May be called from any thread. */
     @Internal
     public List<String> warnings() {
         return warnings;
@@ -129,7 +144,7 @@ public final class WaitWatch {
         PeerStatus now = status.get();
         warnings = now != null && suggestsRecovery(report(now, Set.of()))
                 ? List.of("it has had no quorum for " + seconds() + " s: if " + RECOVER_HINT)
-                : List.of();
+                : isTooSmall.getAsBoolean() ? List.of(OverloadCount.TOO_SMALL) : List.of();
         if (now != null && isSettled(now)) {
             hasServed = true;
             alarm = null;
@@ -175,7 +190,7 @@ public final class WaitWatch {
     }
 
     private WaitReport report(PeerStatus now, Set<ServerId> swapped) {
-        return new WaitReport(now, ways, swapped, hasDatabase, System.nanoTime());
+        return new WaitReport(now, ways, swapped, hasDatabase, isTooSmall.getAsBoolean(), System.nanoTime());
     }
 
     private void warn(Set<ServerId> swapped) {

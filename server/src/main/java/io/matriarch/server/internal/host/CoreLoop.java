@@ -129,6 +129,10 @@ final class CoreLoop implements EventQueue {
         return peer == null ? null : peer.inspection();
     }
 
+    boolean isTooSmall() {
+        return peer != null && peer.isTooSmall();
+    }
+
     /** Returns the state of a blocked session, or null before the core has started. */
     @Nullable
     BlockedSession blockedSession(long sessionId) {

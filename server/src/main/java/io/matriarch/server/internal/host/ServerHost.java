@@ -227,7 +227,7 @@ public final class ServerHost implements CoreLoop.Owner {
     private WaitWatch waitWatch(QuorumPort quorum, ElectionTransport votes) {
         Dialler portProbe = new Dialler(transport, names, PROBE_TIMEOUT_MILLIS);
         WaitWatch.Ways ways = new WaitWatch.Ways(book, votes.contacts(), quorum.contacts(), portProbe);
-        WaitWatch watch = new WaitWatch(transport.loop(), coreLoop::status, coreLoop, ways);
+        WaitWatch watch = new WaitWatch(transport.loop(), coreLoop::status, coreLoop::isTooSmall, coreLoop, ways);
         traces.addListener(watch::traced);
         warnings.register(watch::warnings);
         return watch;
