@@ -59,7 +59,7 @@ final class HostStorage {
                 new Tee(loader, found));
         recovered = loader.recovered();
         host.checks().recovered(found, recovered);
-        committed = host.world().plan().configuration();
+        committed = host.staticMembers();
         lastSeen = committed;
         if (host.world().plan().isReconfigurable()) {
             recoverConfiguration(new ConfigurationFiles(files, CONFIG_FILE, new ServerId(host.sid())));

@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.sim.apache.ApacheDisk;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.check.Invariant;
@@ -52,6 +53,9 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Puts the server's own disk back; null unless it runs on the disk of another ensemble. */
     private @Nullable Runnable unmount;
+
+    /** The members in this server's zoo.cfg; null if they are those of the plan. */
+    private @Nullable Configuration staticMembers;
 
     private int fileFactor = 1;
     private double forceFactor = 1;
@@ -154,6 +158,15 @@ final class SimHost implements ElectionMesh.Port {
     /** Returns whether a Matriarch server has an uncommitted configuration on disk. */
     boolean hasPendingConfiguration() {
         return disk.durableContent("/conf/zoo.cfg.dynamic.next") != null;
+    }
+
+    Configuration staticMembers() {
+        return staticMembers == null ? world.plan().configuration() : staticMembers;
+    }
+
+    /** Edits the zoo.cfg of a Matriarch server that is down. */
+    void setStaticMembers(Configuration members) {
+        staticMembers = members;
     }
 
     boolean isMatriarch() {
@@ -403,8 +416,14 @@ final class SimHost implements ElectionMesh.Port {
 
     // --- ports -------------------------------------------------------------------------------------------------------
 
+    /** A standalone server has no election port. */
     @Override
     public VirtualNetwork.Answer answer() {
+        boolean isStandalone = staticMembers != null && WorldPlan.isStandalone(sid, staticMembers);
+        return isUp() && isStandalone ? VirtualNetwork.Answer.REFUSE : machineAnswer();
+    }
+
+    private VirtualNetwork.Answer machineAnswer() {
         if (isMachineDown) {
             return VirtualNetwork.Answer.SILENCE;
         }
@@ -442,7 +461,7 @@ final class SimHost implements ElectionMesh.Port {
 
         @Override
         public VirtualNetwork.Answer answer() {
-            VirtualNetwork.Answer answer = SimHost.this.answer();
+            VirtualNetwork.Answer answer = machineAnswer();
             return process != null && !isOpen.test(process) ? VirtualNetwork.Answer.REFUSE : answer;
         }
 

@@ -603,8 +603,13 @@ record WorldPlan(
         return configuration().text();
     }
 
+    static boolean isStandalone(int sid, Configuration members) {
+        return members.equals(Configuration.standalone(new ServerId(sid)));
+    }
+
     /** Returns the settings with which server {@code sid} starts, given these configurations. */
     PeerConfig configOf(int sid, Configuration committed, Configuration lastSeen) {
+        boolean isStandalone = isStandalone(sid, committed);
         Limits limits = Limits.ofTicks(tickMillis, initLimit, syncLimit)
                 .withHeartbeat(heartbeat)
                 .withSessionGrain(sessionGrainMillis);
@@ -612,10 +617,10 @@ record WorldPlan(
                         new ServerId(sid), tickMillis, 2 * tickMillis, 20 * tickMillis)
                 .withAccess(isReconfigurable ? Operator.DIGEST : null, znodes)
                 .withBounds(clientQueueLimits())
-                .withSessions(servers() == 1 ? SessionRules.DEFAULT : sessionRules, LocalSessions.MAX_SESSIONS);
+                .withSessions(isStandalone ? SessionRules.DEFAULT : sessionRules, LocalSessions.MAX_SESSIONS);
         return new PeerConfig(new ServerId(sid), committed, lastSeen, limits)
                 .clients(clients)
-                .reconfig(new ReconfigRules(isReconfigurable, servers() == 1, 2))
+                .reconfig(new ReconfigRules(isReconfigurable, isStandalone, 2))
                 .snapshots(snapCount, snapSizeBytes)
                 .hasOracle(hasOracle)
                 .observers(observing)
