@@ -1,92 +1,85 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.core.peer.PeerStatus;
-import io.matriarch.core.zab.HeartbeatConfig;
-import io.matriarch.sim.apache.ApacheRelease;
-import io.matriarch.wire.Zxid;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.client.Request;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
-/**
- * Performs the commands of one scenario file and says what happened: who decided for whom, who was synchronized how. All
- * invariants are checked on the way. docs/testing.md lists the commands.
- */
+/** Performs the commands of one scenario file, and returns the transcript of each. docs/testing.md lists the commands. */
 final class ScenarioRun {
-    private static final long MILLI = 1_000_000;
-    private static final int SEED = 1;
-    private static final int TICK_MILLIS = 200;
+    /** Starts the transcript line of a command that did not have the stated outcome. */
+    static final String UNMET = "UNMET: ";
+
     private static final int FIRST_WRITER = 2001;
-    private static final long SETTLE_LIMIT_MILLIS = 30_000;
-    private static final Pattern STEP = Pattern.compile("\\s*[0-9.]+ s([0-9]+) +(.*)");
-    private static final List<Shown> SHOWN = List.of(
-            new Shown(
-                    "LeaderDecided\\[vote=\\((.*?)\\) in round (\\d+), as=(\\w+), rule=(\\w+),.*",
-                    "$3 ($1) in round $2, by $4"),
-            new Shown(
-                    "LeaderEstablished\\[epoch=(\\d+), history=(\\w+),.*",
-                    "is established in epoch $1 with history $2"),
-            new Shown(
-                    "DecisionDropped\\[vote=\\((.*?)\\) in round (\\d+), reason=(.*)\\]", "drops ($1) in round $2: $3"),
-            new Shown("LearnerSynced\\[learner=(\\d+), how=(\\w+), upTo=(\\w+)\\]", "sync of $1 by $2 up to $3"));
 
-    private record Shown(Pattern pattern, String text) {
-        Shown(String pattern, String text) {
-            this(Pattern.compile(pattern), text);
-        }
-    }
-
-    private final List<String> happened = new ArrayList<>();
-    private World world;
+    private final ScenarioTranscript transcript = new ScenarioTranscript();
+    private final Map<String, SortedMap<String, Bytes>> images = new HashMap<>();
+    private ScenarioEnsemble ensemble;
+    private ScenarioExpectations expectations;
+    private Operator operator;
     private int writers;
 
-    /** What is printed below the command. */
+    /** Returns the text that is printed below the command. */
     String perform(String command) {
-        happened.clear();
-        List<String> words = Arrays.asList(command.split(" +"));
-        List<String> arguments = words.subList(1, words.size());
-        switch (words.get(0)) {
-            case "servers" -> begin(arguments);
-            case "start" -> each(arguments, SimHost::start);
-            case "kill" -> each(arguments, SimHost::stop);
-            case "pause" -> pause(host(sid(arguments.get(0))), Long.parseLong(arguments.get(1)));
-            case "cut" -> setCut(arguments, true);
-            case "join" -> setCut(arguments, false);
-            case "wait" -> runFor(Long.parseLong(arguments.get(0)));
-            case "settle" -> settle();
-            case "write" -> write(sid(arguments.get(0)), Integer.parseInt(arguments.get(1)));
-            case "status" -> status();
-            default -> throw new IllegalArgumentException("no command: " + command);
+        ScenarioLine line = new ScenarioLine(command);
+        String verb = line.word();
+        line.require(verb.equals("servers") == (ensemble == null), "'servers' must come first, and only once");
+        switch (verb) {
+            case "servers" -> begin(line);
+            case "start" -> each(line, SimHost::start);
+            case "kill" -> each(line, SimHost::stop);
+            case "pause" -> pause(ensemble.host(line), line.number());
+            case "cut" -> setCut(line, true);
+            case "join" -> setCut(line, false);
+            case "wipe" -> each(line, host -> wipe(stopped(line, host)));
+            case "copy" -> copy(line);
+            case "standalone" ->
+                each(line, host -> configure(line, host, Configuration.standalone(new ServerId(host.sid()))));
+            case "members" -> setMembers(line);
+            case "reconfigure" -> expect(reconfigure(line), command);
+            case "wait" -> ensemble.runFor(line.number());
+            case "settle" -> expect(settle(), command);
+            case "write" -> expect(write(line), command);
+            case "status" -> transcript.addStatus(ensemble.world.hosts());
+            case "expect" -> expect(expectations.isMet(line), command);
+            default -> throw line.invalid("there is no such command");
         }
-        return String.join("\n", happened);
+        String rest = line.rest();
+        line.require(rest.isEmpty(), "'" + rest + "' was not expected");
+        return transcript.takeNew();
     }
 
-    // --- commands ----------------------------------------------------------------------------------------------------
-
-    /** {@code servers 3}, {@code servers 3 observers 1}, {@code servers 3 apache R3_9_5 at 2 3}. */
-    private void begin(List<String> words) {
-        int voters = Integer.parseInt(words.get(0));
-        int observers = words.contains("observers") ? Integer.parseInt(words.get(words.indexOf("observers") + 1)) : 0;
-        SortedMap<Integer, ApacheRelease> apache = new TreeMap<>();
-        if (words.contains("apache")) {
-            int at = words.indexOf("apache");
-            for (String sid : words.subList(at + 3, words.size())) {
-                apache.put(Integer.parseInt(sid), ApacheRelease.valueOf(words.get(at + 1)));
-            }
-        }
-        WorldPlan plan = ScriptedPlan.of(voters, observers, apache, TICK_MILLIS, HeartbeatConfig.OFF);
-        world = new World(SEED, plan, WorldParts.CORRECT, this::read, false);
+    private void begin(ScenarioLine line) {
+        ensemble = new ScenarioEnsemble(line, transcript::read);
+        expectations = new ScenarioExpectations(ensemble, transcript);
+        operator = new Operator(ensemble.world, new RandomSource(ScenarioEnsemble.SEED));
     }
 
-    private void each(List<String> sids, java.util.function.Consumer<SimHost> act) {
-        for (String sid : sids) {
-            act.accept(host(sid(sid)));
-            runFor(1);
+    private void expect(boolean isMet, String command) {
+        if (!isMet) {
+            transcript.add(UNMET + command);
+            transcript.addStatus(ensemble.world.hosts());
+        }
+    }
+
+    private boolean await(BooleanSupplier condition) {
+        return ensemble.runUntil(ScenarioEnsemble.LIMIT_MILLIS, condition);
+    }
+
+    // --- processes, network and clients ------------------------------------------------------------------------------
+
+    private void each(ScenarioLine line, Consumer<SimHost> action) {
+        for (SimHost host : ensemble.hosts(line)) {
+            action.accept(host);
+            ensemble.runFor(1);
         }
     }
 
@@ -95,103 +88,124 @@ final class ScenarioRun {
         if (!host.isUp()) {
             host.start();
         }
-        host.server().pause(millis * MILLI);
+        host.server().pause(millis * ScenarioEnsemble.MILLI);
     }
 
-    /** {@code cut 1 2 from 3}: neither hears the other. */
-    private void setCut(List<String> words, boolean isCut) {
-        int middle = words.indexOf(isCut ? "from" : "with");
-        for (String left : words.subList(0, middle)) {
-            for (String right : words.subList(middle + 1, words.size())) {
+    /** {@code cut 1 2 from 3} blocks both directions. */
+    private void setCut(ScenarioLine line, boolean isCut) {
+        List<SimHost> lefts = ensemble.hosts(line);
+        List<SimHost> rights = ensemble.hosts(line.skip(isCut ? "from" : "with"));
+        for (SimHost left : lefts) {
+            for (SimHost right : rights) {
                 if (isCut) {
-                    world.topology().block(sid(left), sid(right));
-                    world.topology().block(sid(right), sid(left));
+                    ensemble.world.topology().block(left.sid(), right.sid());
+                    ensemble.world.topology().block(right.sid(), left.sid());
                 } else {
-                    world.topology().unblock(sid(left), sid(right));
-                    world.topology().unblock(sid(right), sid(left));
+                    ensemble.world.topology().unblock(left.sid(), right.sid());
+                    ensemble.world.topology().unblock(right.sid(), left.sid());
                 }
             }
         }
     }
 
-    private void settle() {
-        runUntil(() -> world.hosts().stream().filter(SimHost::isUp).allMatch(host -> host.server()
-                .isServing()));
-        runFor(500);
-        status();
+    private boolean settle() {
+        List<SimHost> hosts = ensemble.world.hosts();
+        if (!await(() -> hosts.stream().filter(SimHost::isUp).allMatch(World::isServing))) {
+            return false;
+        }
+        ensemble.runFor(500);
+        transcript.addStatus(hosts);
+        return true;
     }
 
-    private void write(int sid, int count) {
+    /** Named writes must all be acknowledged. Otherwise an expectation about them would check less than it says. */
+    private boolean write(ScenarioLine line) {
+        SimHost host = ensemble.host(line);
+        int count = line.number();
         ScriptedWriter writer = new ScriptedWriter(++writers, count);
-        world.network().dial(FIRST_WRITER + writers, sid, host(sid).clientPort(), writer);
-        runUntil(writer::isOver);
-        happened.add(writer.acknowledged() + " of " + count + " acknowledged");
+        ensemble.world.network().dial(FIRST_WRITER + writers, host.sid(), host.clientPort(), writer);
+        boolean isOver = await(writer::isOver);
+        transcript.add(writer.acknowledged() + " of " + count + " acknowledged");
+        if (line.accept("as")) {
+            expectations.nameWrites(line.word(), writer.paths());
+            return writer.acknowledged() == count;
+        }
+        return isOver;
     }
 
-    private void status() {
-        for (SimHost host : world.hosts()) {
-            if (host.isUp()) {
-                happened.add("server " + host.sid() + ": " + status(host));
-            }
+    // --- disks -------------------------------------------------------------------------------------------------------
+
+    private static SimHost stopped(ScenarioLine line, SimHost host) {
+        line.require(host.isMatriarch(), "server " + host.sid() + " is a ZooKeeper server");
+        line.require(!host.isUp(), "kill server " + host.sid() + " first");
+        return host;
+    }
+
+    private static SimHost unchecked(ScenarioLine line, SimHost host) {
+        line.require(host.hasInherited(), "add 'unchecked' to the 'servers' command");
+        return stopped(line, host);
+    }
+
+    private static void wipe(SimHost host) {
+        host.disk().wipe(HostStorage.DATA_DIRECTORY);
+        host.checks().diskLost();
+    }
+
+    /** {@code copy 1 to 2 3}. Either side can instead name an image, such as the snapshot of a virtual machine. */
+    private void copy(ScenarioLine line) {
+        SortedMap<String, Bytes> files = line.hasNumber() ? dataOf(ensemble.host(line)) : images.get(line.word());
+        line.require(files != null, "there is no such image");
+        if (line.skip("to").hasNumber()) {
+            each(line, host -> {
+                wipe(unchecked(line, host));
+                host.inherit(files);
+            });
+        } else {
+            images.put(line.word(), files);
         }
     }
 
-    private static String status(SimHost host) {
-        if (!(host.process() instanceof SimProcess)) {
-            return host.server().describe();
+    private static SortedMap<String, Bytes> dataOf(SimHost host) {
+        SortedMap<String, Bytes> files = host.disk().durableImage();
+        files.keySet().removeIf(path -> !path.startsWith(HostStorage.DATA_DIRECTORY));
+        return files;
+    }
+
+    // --- membership --------------------------------------------------------------------------------------------------
+
+    /** {@code members 1 2 3 on 1 2}. */
+    private void setMembers(ScenarioLine line) {
+        Configuration members = Configuration.parse(String.join("\n", serverLines(line)));
+        each(line.skip("on"), host -> configure(line, host, members));
+    }
+
+    private static void configure(ScenarioLine line, SimHost host, Configuration members) {
+        unchecked(line, host).setStaticMembers(members);
+    }
+
+    /** {@code reconfigure 1 2 4 through 2}. Returns whether that server has committed the change. */
+    private boolean reconfigure(ScenarioLine line) {
+        line.require(ensemble.world.plan().isReconfigurable(), "add 'reconfigEnabled' to the 'servers' command");
+        String members = String.join(",", serverLines(line));
+        if (!(ensemble.host(line.skip("through")).process() instanceof SimProcess process)) {
+            throw line.invalid("the request needs a running Matriarch server");
         }
-        PeerStatus status = host.peer().status();
-        return status.role() + (status.leader() == null ? "" : " " + status.leader()) + " in round " + status.round()
-                + ", epoch " + status.currentEpoch() + ", logged " + show(status.lastLogged())
-                + (status.isServing() ? "" : ", not serving");
+        long before = process.configuration().version();
+        operator.ask(process, new Request.Reconfig(null, null, members, -1));
+        return await(() -> process.configuration().version() > before);
     }
 
-    private static String show(Zxid zxid) {
-        return "(" + zxid.epoch() + "," + zxid.counter() + ")";
-    }
-
-    // --- the world ---------------------------------------------------------------------------------------------------
-
-    private SimHost host(int sid) {
-        return world.hosts().get(sid - 1);
-    }
-
-    private static int sid(String word) {
-        return Integer.parseInt(word);
-    }
-
-    private void runFor(long millis) {
-        world.heap().runUntil(world.heap().nowNanos() + millis * MILLI);
-    }
-
-    private void runUntil(BooleanSupplier condition) {
-        long limit = world.heap().nowNanos() + SETTLE_LIMIT_MILLIS * MILLI;
-        while (!condition.getAsBoolean()) {
-            if (world.heap().nowNanos() > limit) {
-                happened.add("not within " + SETTLE_LIMIT_MILLIS + " ms");
-                return;
-            }
-            runFor(10);
+    /** Reads {@code 1 2 3 [observers 4 5]}. */
+    private List<String> serverLines(ScenarioLine line) {
+        List<String> lines = new ArrayList<>();
+        ensemble.hosts(line).forEach(host -> lines.add(serverLine(host, "participant")));
+        if (line.accept("observers")) {
+            ensemble.hosts(line).forEach(host -> lines.add(serverLine(host, "observer")));
         }
+        return lines;
     }
 
-    /** Picks from the trace what a reader wants to know. */
-    private void read(String step) {
-        Matcher head = STEP.matcher(step.lines().findFirst().orElse(""));
-        if (!head.matches()) {
-            return;
-        }
-        if (head.group(2).startsWith("** decides: ")) {
-            happened.add("server " + head.group(1) + " " + head.group(2).substring("** decides: ".length()));
-        }
-        step.lines().skip(1).forEach(line -> {
-            for (Shown shown : SHOWN) {
-                Matcher found = shown.pattern.matcher(line);
-                if (line.contains("-> trace ") && found.find()) {
-                    String text = found.group().replaceFirst(shown.pattern.pattern(), shown.text);
-                    happened.add("server " + head.group(1) + " " + text);
-                }
-            }
-        });
+    private static String serverLine(SimHost host, String role) {
+        return "server." + host.sid() + "=10.0.0." + host.sid() + ":2888:3888:" + role;
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The scenarios in {@code src/test/resources/scenarios}: prose, then commands, each with what is expected to happen.
- * {@code -Dmatriarch.rewrite=true} writes down what does happen instead; the diff is then to be reviewed.
+ * Runs the scenarios in {@code src/test/resources/scenarios}: prose, then commands, each with its expected transcript. {@code
+ * -Dmatriarch.rewrite=true} regenerates the transcripts, except in a scenario with an unmet expectation.
  */
 class ScenarioTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/scenarios");
@@ -30,11 +33,47 @@ class ScenarioTest {
     void happensAsWritten(Path file) throws IOException {
         String expected = Files.readString(file);
         String actual = play(expected);
+        assertThat(actual.lines().filter(line -> line.startsWith(ScenarioRun.UNMET)))
+                .withFailMessage(() -> file + " has another outcome:\n" + actual)
+                .isEmpty();
         if (Boolean.getBoolean("matriarch.rewrite")) {
             Files.writeString(file, actual);
         } else {
-            assertThat(actual).isEqualTo(expected);
+            assertThat(actual).as(file.toString()).isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expect serving 2",
+                "expect serving 1 2 3",
+                "expect sync of 2 by SNAP",
+                "expect all of a on 1",
+                "expect none of a on 2",
+                "expect copy of a on 2",
+                "expect alert on 2",
+                "write 1 1 as b"
+            })
+    void falseExpectation_isUnmet(String command) {
+        assertThat(play("servers 3\nstart 3 2 1\nsettle\ncut 1 from 2 3\nwrite 2 1 as a\nwait 3000\n" + command))
+                .contains(ScenarioRun.UNMET + command);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "wipe 1, kill server 1",
+        "wipe 4, no server 4",
+        "copy 1 to 2, unchecked",
+        "copy old to 2, no such image",
+        "reconfigure 1 2 through 1, reconfigEnabled",
+        "expect all of typo on 1, no acknowledged writes",
+        "kill 1 and 2, not expected"
+    })
+    void invalidCommand_isRejected(String command, String problem) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> play("servers 3\nstart 1\n" + command))
+                .withMessageContainingAll(command, problem);
     }
 
     /** The same file with what happens now below each command. */
@@ -50,10 +89,15 @@ class ScenarioTest {
                 blocks.add(command);
             } else {
                 StringBuilder happened = new StringBuilder();
-                command.lines().forEach(line -> {
+                for (String line : command.lines().toList()) {
                     String text = run.perform(line);
                     happened.append(text.isEmpty() ? "" : text + "\n");
-                });
+                    if (text.contains(ScenarioRun.UNMET)) {
+                        // The later commands build on this outcome.
+                        blocks.add(command + "\n" + SEPARATOR + "\n" + happened);
+                        return String.join("\n\n", blocks);
+                    }
+                }
                 blocks.add((command + "\n" + SEPARATOR + "\n" + happened).stripTrailing());
             }
         }

@@ -68,6 +68,15 @@ class ReferencesTest {
         assertThat(unknown).isEmpty();
     }
 
+    /** Only a rule's ID can be checked. A page's name with a section number goes stale unnoticed. */
+    @Test
+    void everyScenario_citesRulesByTheirIds() {
+        assertThat(scenarios())
+                .isNotEmpty()
+                .allMatch(file -> RULE.matcher(text(file)).find(), "cites a rule")
+                .allMatch(file -> !text(file).contains(".md"), "cites no page");
+    }
+
     @Test
     void everyPageThatCodeNames_exists() {
         List<String> missing = new ArrayList<>();
@@ -124,7 +133,15 @@ class ReferencesTest {
     }
 
     private static List<Path> citing() {
-        return Stream.concat(pages().stream(), sources().stream()).toList();
+        return Stream.of(pages(), sources(), scenarios()).flatMap(List::stream).toList();
+    }
+
+    private static List<Path> scenarios() {
+        try (Stream<Path> files = Files.list(Repository.root().resolve("sim/src/test/resources/scenarios"))) {
+            return files.sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static List<Path> sources() {
