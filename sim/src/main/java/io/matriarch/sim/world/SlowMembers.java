@@ -108,7 +108,7 @@ final class SlowMembers {
     }
 
     private void requireRate(long count, long expected) {
-        if (100 * count < MIN_PERCENT * expected) {
+        if (expected == 0 || 100 * count < MIN_PERCENT * expected) {
             throw new InvariantViolation(
                     Invariant.MINORITY_HARMLESS,
                     "while servers " + slow.stream().map(SimHost::sid).toList() + " are slow, " + count
