@@ -9,7 +9,10 @@ public record EnsembleId(long value) {
     /** No identity: a ZooKeeper server, or a server that has not received one yet. */
     public static final EnsembleId NONE = new EnsembleId(0);
 
-    private static final long VARIABLE_BITS = 0xFFFF_FFFEL;
+    /** The bits in which relatives differ. A recovery ID keeps some random bits, because two recoveries can have one epoch. */
+private static final long VARIABLE_BITS = 0xFFFF_FFFEL;
+
+private static final long VARIABLE_RECOVERY_BITS = 0x7_FFFEL;
 
     /**
      * Returns the ID of an ensemble that was recovered from a minority in {@code epoch}. Such an ID is even and has the epoch in its high
@@ -40,13 +43,14 @@ public record EnsembleId(long value) {
 
     /** Returns another ID with the same high half and parity, and so with the same recovery epoch. */
     public EnsembleId relative(int hash) {
-        return new EnsembleId((value & ~VARIABLE_BITS) | (hash & VARIABLE_BITS));
+        return new EnsembleId((value & ~variableBits()) | (hash & variableBits()));
     }
 
     /** Whether the IDs are known, and are equal or {@link #relative}s. An ensemble of one that grows stays related to its backups. */
     public boolean isRelatedTo(EnsembleId other) {
-        return isKnown() && other.isKnown() && ((value ^ other.value) & ~VARIABLE_BITS) == 0;
-    }
+        return isKnown() && other.isKnown() && ((value ^ other.value) & ~variableBits()) == 0; }
+
+private long variableBits() { return recoveryEpoch() > 0 ? VARIABLE_RECOVERY_BITS : VARIABLE_BITS; }
 
     // The generated methods use invokedynamic, which is slow to link during startup.
     @Override

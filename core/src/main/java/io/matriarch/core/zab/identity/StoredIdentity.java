@@ -41,10 +41,7 @@ final class StoredIdentity {
         this.storedId = history.recoveredEnsemble();
         DirectoryRecord record = history.origin().record();
         this.storedRecord = record;
-        // A directory that has joined a leader and is empty now has lost its data, even if this file remains.
-        boolean isSame = record != null
-                && (!isEmpty() || record.provenance().admissions().equals(Admissions.NONE));
-        this.directory = record != null && isSame ? record.directory() : spareDirectory;
+        this.directory = record == null ? spareDirectory : record.directory();
         // Earlier releases and 'matriarch recover' change the ID and leave the record behind.
         this.provenance = record != null && record.provenance().ensemble().equals(storedId)
                 ? record.provenance()
@@ -93,9 +90,10 @@ final class StoredIdentity {
             unmark();
         } else if (isMarked()) {
             store(forked());
-        } else if (provenance.start().isAfter(last) && !history.isBlank()) {
+        } else if (provenance.start().isAfter(last) && !isEmpty()) {
             // It stopped after it stored a new ID, and before it stored the snapshot that belongs to that ID.
-            store(Provenance.unrecorded(provenance.parent()));
+            provenance = Provenance.unrecorded(provenance.parent());
+storeId(provenance.ensemble());
         }
         if (!mark.covers(last) || mark.isGuessed()) {
             return stateOfMember();
@@ -159,8 +157,10 @@ final class StoredIdentity {
         EnsembleId former = provenance.ensemble();
         boolean staysRelated = former.recoveryEpoch() > 0 || (former.isKnown() && mark.kind() == Kind.ONLY_MEMBER);
         EnsembleId id = staysRelated ? former.relative((int) hash) : new EnsembleId(hash | 1);
-        boolean isDone = id.equals(former) && provenance.admissions().isComplete();
-        return isDone ? provenance : provenance.forked(id, sharedUpTo(), history.lastInTree());
+        // An ID that was derived at an earlier start, and never shared, is not the parent.
+boolean isDerived = id.equals(former) || (isMarked() && provenance.start().isAfter(sharedUpTo()));
+Provenance parent = isDerived ? provenance.with(provenance.parent()) : provenance;
+return id.equals(former) && provenance.admissions().isComplete() ? provenance : parent.forked(id, sharedUpTo(), history.lastInTree());
     }
 
     private static long mix(long hash, long value) {
@@ -179,10 +179,10 @@ final class StoredIdentity {
             storedRecord = new DirectoryRecord(directory, next);
             gate.storeAdmissions(storedRecord);
         }
-        if (!storedId.equals(next.ensemble())) {
-            storedId = next.ensemble();
-            gate.storeEnsembleId(storedId);
-        }
+        storeId(next.ensemble());
+}
+
+private void storeId(EnsembleId id) { if (!storedId.equals(id)) { storedId = id; gate.storeEnsembleId(id); }
     }
 
     /** Starts over after the files were removed with the history. The directory keeps its identity, because it has lost no znode. */

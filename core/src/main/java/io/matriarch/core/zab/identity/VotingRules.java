@@ -53,10 +53,7 @@ final class VotingRules {
         return floor.isKnown() ? new Ballot.Restricted(floor) : new Ballot.Free();
     }
 
-    /** Whether the peer's last leader did not count this server as a voter. */
-    private boolean predatesUs(PeerClaim claim) {
-        return !formerVoters(claim).isEmpty() && !formerVoters(claim).contains(situation.self());
-    }
+private boolean predatesUs(PeerClaim claim) { return claim.holding().provenance().admissions().predates(situation.self()); }
 
     private static Set<ServerId> formerVoters(PeerClaim claim) {
         return claim.holding().provenance().admissions().voters();

@@ -69,9 +69,9 @@ final class LearnerAdmission {
         link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own);
         // A snapshot is installed atomically. After part of a DIFF, a server would vote without writes that it must
         // have.
-        boolean hasLostDisk = link.directory != null && link.has(Capabilities.EMPTY) && !isNew(link);
+        boolean isRestricted = link.directory != null && link.has(Capabilities.EMPTY) && canVote(link) && (!isNew(link) || provenance().admissions().predates(link.sid));
         link.oldestForDiff =
-                hasLostDisk ? zab.history().lastLogged() : provenance().start();
+                isRestricted ? zab.history().lastLogged() : provenance().start();
     }
 
     /** Whether an empty learner has lost nothing of this history. */
