@@ -199,7 +199,7 @@ public final class HistoryGuard {
         PeerClaim claim = peers.get(peer);
         return claim == null
                 || own().isBlank()
-                || own().isUnused() != claim.holding().isUnused();
+                || (own().isUnused() ? claim.holding().content() == Content.ZNODES : claim.holding().isUnused());
     }
 
     /** Whether this server must leave its role and then call {@link #startOver}. */
@@ -250,10 +250,14 @@ public final class HistoryGuard {
         }
     }
 
-    /** Admits a later follower, before it receives NEWLEADER. */
-    public void admit(ServerId voter, long directory) {
-        stored.store(provenance().with(provenance().admissions().admit(voter, directory)));
-    }
+/** Admits a follower, and the voters that it knows of, which may have joined while this leader was away. */
+public void admit(ServerId voter, long directory) {
+Admissions known = provenance().admissions().admit(voter, directory);
+PeerClaim claim = peers.get(voter);
+if (claim != null && !claim.holding().provenance().conflictsWith(provenance())) {
+ known = known.including(claim.holding().provenance().admissions().directories()); }
+stored.store(provenance().with(known));
+}
 
     /** Records the voters of an established leader, a quorum of which has every write. */
     public void recordVoters(SortedSet<ServerId> voters) {

@@ -72,9 +72,8 @@ final class StoredIdentity {
             Zxid shared = isMarked() ? sharedUpTo() : history.lastLogged();
             long sharedEpoch = isMarked() ? mark.sharedEpoch() : epochs.current();
             // Compat: earlier releases expect NONE for an ensemble of one without former peers.
-            mark = shared.equals(Zxid.ZERO)
-                    ? new StandaloneMark(-1, kind == Kind.STANDALONE ? shared : Zxid.NONE, kind)
-                    : new StandaloneMark(-1, shared, kind, sharedEpoch);
+            boolean hadNoPeers = kind == Kind.ONLY_MEMBER && shared.equals(Zxid.ZERO);
+mark = new StandaloneMark(-1, hadNoPeers ? Zxid.NONE : shared, kind, sharedEpoch);
             return HistoryState.ALONE;
         } else if (isOnlyMember(configurations.membership())) {
             unmark();

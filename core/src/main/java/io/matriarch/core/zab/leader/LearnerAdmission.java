@@ -106,7 +106,7 @@ final class LearnerAdmission {
         guard.lead(followers);
     }
 
-    /** Admits a learner before its synchronization begins. NEWLEADER then waits until the admission is durable. */
+    /** Admits a learner before its synchronization begins. The admission is durable before the next proposal is. */
     void admit(LearnerLink link) {
         if (canVote(link)) {
             guard.admit(link.sid, directoryOf(link));
