@@ -1,5 +1,6 @@
 package io.matriarch.sim.check;
 
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Admissions;
 import static io.matriarch.sim.check.InvariantViolation.require;
@@ -228,7 +229,8 @@ public boolean knowsOf(int other) { return !admissions.isNew(new ServerId(other)
     // --- storage -----------------------------------------------------------------------------------------------------
 
     public void begun(Effect.StorageEffect effect) {
-        if (effect instanceof Effect.DiscardHistory) {
+        boolean leavesBlankHistory = effect instanceof Effect.StoreCurrentEpoch store && store.epoch() == 0 && new Zxid(log.lastForced()).counter() == 0;
+if (effect instanceof Effect.DiscardHistory || leavesBlankHistory) {
             epochs.historyDiscarded();
         }
         log.begun(effect);

@@ -323,7 +323,15 @@ stored.store(provenance().with(known));
         return true;
     }
 
-    /** Takes the provenance of {@code leader}. Called before its history is stored, and whenever it changes. */
+    /** Called before the history of {@code leader} is stored. */
+public void join(ServerId leader, Provenance theirs) {
+if (!state.isEmpty() && own().isBlank() && provenance().conflictsWith(theirs)) {
+// If it stops now, it must return empty. With its old epoch, it would vote as a member of the leader's ensemble.
+epochs.revertCurrent(0); }
+follow(leader, theirs);
+}
+
+/** Takes the provenance of {@code leader}, whenever that changes. */
     public void follow(ServerId leader, Provenance theirs) {
         // An ID outlives a leader without one, unless it was not earned by data or was based on a guess.
         boolean keepsId = !theirs.ensemble().isKnown() && !own().isBlank() && !stored.isGuessed();

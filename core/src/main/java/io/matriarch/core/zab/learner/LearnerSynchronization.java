@@ -354,8 +354,8 @@ final class LearnerSynchronization {
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
-        zab.guard().follow(end.leader(), provenance);
-        buffer.installSnapshot();
+        zab.guard().join(end.leader(), provenance);
+buffer.installSnapshot();
         buffer.logCommitted();
         configurations.see(offered); // if it is older than the pending configuration, that one was abandoned
         epochs.enter(epoch, history);

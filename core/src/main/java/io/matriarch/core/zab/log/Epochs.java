@@ -79,7 +79,7 @@ public final class Epochs {
         storedCurrent = 0;
     }
 
-    /** Returns to {@code epoch}, because this server was alone in all later ones and logged nothing in them (ZAB-20). */
+    /** Returns to {@code epoch}, because the later ones belong to another history, and this server logged nothing in them (ZAB-20). */
     public void revertCurrent(long epoch) {
         if (epoch > current) {
             throw new IllegalStateException("currentEpoch " + current + " cannot be reverted to " + epoch);
