@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The standalone mark, the operator's declaration of a new server, and the removal of an unused history (ZAB-21 to ZAB-23). */
+/** The standalone mark, the operator's declaration of a new server, and the removal of an unused history (ZAB-20, ZAB-21). */
 class HistoryOriginTest {
     private static final String FILE = Histories.DIR + "/standalone";
     private static final StandaloneMark MARK = new StandaloneMark(1, Zxid.NONE, Kind.ONLY_MEMBER);

@@ -18,7 +18,7 @@ import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Truncating and discarding a history when files are damaged or a crash intervenes (DISK-R9, ZAB-23). */
+/** Truncating and discarding a history when files are damaged or a crash intervenes (DISK-R9, ZAB-20). */
 class HistoryRemovalTest {
     private final MemoryFileSystem files = directory("1.1 1.2 1.3 | 1.4");
 

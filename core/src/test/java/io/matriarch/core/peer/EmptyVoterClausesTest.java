@@ -40,11 +40,11 @@ class EmptyVoterClausesTest {
                 .claim()
                 .presence()
                 .incarnation();
-        return new HistoryClaim(ID, false, last, null, new Presence(0, incarnation, isRecipientNew, true));
+        return new HistoryClaim(ID, false, last, null).with(new Presence(0, incarnation, isRecipientNew, true));
     }
 
     private static HistoryClaim empty(long incarnation, long heard) {
-        return new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null, new Presence(incarnation, heard, true, false));
+        return new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null).with(new Presence(incarnation, heard, true, false));
     }
 
     private static List<Long> dialed(PeerFixture server) {
@@ -94,7 +94,7 @@ class EmptyVoterClausesTest {
     @Test
     void aConfirmationFromBeforeItsStartDoesNotCount() {
         PeerFixture one = new PeerFixture(1, 3).refuses(3);
-        HistoryClaim repeated = new HistoryClaim(ID, false, OLDER, null, new Presence(0, 42, true, true));
+        HistoryClaim repeated = new HistoryClaim(ID, false, OLDER, null).with(new Presence(0, 42, true, true));
         one.claims(2, PeerState.LOOKING, 2, OLDER, repeated).afterMillis(1_000);
 
         assertThat(dialed(one)).isEmpty();

@@ -123,7 +123,7 @@ class ForeignPeersTest {
         PeerFixture server = new PeerFixture(1, 3, disk.epochs(2, 2).ofEnsemble(OWN));
         HistoryClaim.Presence presence = new HistoryClaim.Presence(0, 0, false, hasTheirs);
 
-        server.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null, presence));
+        server.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null).with(presence));
 
         assertThat(server.traced(TraceEvent.ForeignHistory.class)).hasSize(warns ? 1 : 0);
     }
@@ -153,7 +153,7 @@ class ForeignPeersTest {
         assertThat(one.traced(TraceEvent.ForeignHistory.class)).hasSize(3);
     }
 
-    /** ZAB-22. The server shared transaction 2 with its former peers, and wrote 3 and 4 standalone. */
+    /** ZAB-20. The server shared transaction 2 with its former peers, and wrote 3 and 4 standalone. */
     @ParameterizedTest
     @CsvSource({
         "zookeeper, 2, false",

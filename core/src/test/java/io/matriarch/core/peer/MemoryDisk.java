@@ -5,6 +5,7 @@ import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.HistoryOrigin;
+import io.matriarch.core.port.HistoryOrigin.DirectoryRecord;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Recovered;
@@ -14,6 +15,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.KeeperMembers;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a server's storage holds: exactly what was made durable, so that a crash is to forget the server and keep this. */
@@ -32,6 +35,7 @@ public final class MemoryDisk {
     private final Map<Long, Zxid> readThrough = new LinkedHashMap<>();
     private Zxid unreadableFrom;
     private StandaloneMark mark = StandaloneMark.NONE;
+    private @Nullable DirectoryRecord record;
     private boolean isDeclaredNew;
     private int emptyBatches;
     private List<SnapshotPiece> snapshot = List.of();
@@ -78,7 +82,20 @@ public final class MemoryDisk {
         return lastSeen;
     }
 
-    /** The log is known to be broken. */
+    /** Stores the file {@code admissions}, and the ensemble ID that belongs to it. */
+    public MemoryDisk recorded(long directory, Provenance provenance) {
+        record = new DirectoryRecord(directory, provenance);
+        return ofEnsemble(provenance.ensemble());
+    }
+
+    public DirectoryRecord record() {
+        return Objects.requireNonNull(record, "no admissions are stored");
+    }
+
+    public EnsembleId ensemble() {
+        return ensemble;
+    }
+
     public MemoryDisk ofEnsemble(EnsembleId id) {
         ensemble = id;
         return this;
@@ -143,7 +160,7 @@ public final class MemoryDisk {
                 ensemble,
                 null,
                 KeeperMembers.NONE,
-                new HistoryOrigin(mark, isDeclaredNew)));
+                new HistoryOrigin(mark, isDeclaredNew, record)));
         return loader.recovered();
     }
 
@@ -158,12 +175,17 @@ public final class MemoryDisk {
             currentEpoch = store.epoch();
         } else if (effect instanceof Effect.StoreStandaloneMark store) {
             mark = store.mark();
+        } else if (effect instanceof Effect.StoreEnsembleId store) {
+            ensemble = store.ensemble();
+        } else if (effect instanceof Effect.StoreAdmissions store) {
+            record = store.record();
         } else if (effect instanceof Effect.DiscardHistory) {
             log.clear();
             snapshot = List.of();
             snapshotZxid = Zxid.ZERO;
             currentEpoch = 0;
             ensemble = EnsembleId.NONE;
+            record = null;
             mark = StandaloneMark.NONE;
         } else if (effect instanceof Effect.StoreConfiguration store) {
             configurations(store.committed(), store.lastSeen());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZAB-22 and ZAB-23: protection of a standalone history, and replacement of an unused history. */
+/** ZAB-20: protection of a standalone history, and replacement of an unused history. */
 class StandaloneHistoryClausesTest {
     private static final EnsembleId FORMER = new EnsembleId(11);
     private static final EnsembleId OTHER = new EnsembleId(13);
@@ -58,7 +58,7 @@ class StandaloneHistoryClausesTest {
     }
 
     private static HistoryClaim other(boolean hasZnodes) {
-        return new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, 0, false, hasZnodes));
+        return new HistoryClaim(OTHER, false, SHARED, null).with(new Presence(0, 0, false, hasZnodes));
     }
 
     @Test
@@ -267,7 +267,7 @@ class StandaloneHistoryClausesTest {
 
     /** A standalone history, whose server confirms every other voter as new. */
     private static HistoryClaim grown(long heardIncarnation) {
-        return new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, heardIncarnation, true, true));
+        return new HistoryClaim(OTHER, false, SHARED, null).with(new Presence(0, heardIncarnation, true, true));
     }
 
     private static PeerFixture unusedMember() {
@@ -312,7 +312,7 @@ class StandaloneHistoryClausesTest {
     }
 
     private static HistoryClaim ofFormer(long heardIncarnation, boolean hasZnodes) {
-        return new HistoryClaim(FORMER, false, SHARED, null, new Presence(0, heardIncarnation, false, hasZnodes));
+        return new HistoryClaim(FORMER, false, SHARED, null).with(new Presence(0, heardIncarnation, false, hasZnodes));
     }
 
     /** Simulator seed 500611. */
@@ -322,7 +322,7 @@ class StandaloneHistoryClausesTest {
         one.claims(2, PeerState.LOOKING, 2, SHARED, other(true));
         assertThat(one.effects(Effect.DiscardHistory.class)).isEmpty();
 
-        HistoryClaim bare = new HistoryClaim(FORMER, true, Zxid.ZERO, null, new Presence(0, 0, false, false));
+        HistoryClaim bare = new HistoryClaim(FORMER, true, Zxid.ZERO, null).with(new Presence(0, 0, false, false));
         one.claims(3, PeerState.LOOKING, 3, Zxid.ZERO, bare);
         assertThat(one.effects(Effect.DiscardHistory.class)).hasSize(1);
     }
@@ -485,7 +485,7 @@ class StandaloneHistoryClausesTest {
         respondsInEachRound(one, 2, grown(incarnation));
 
         HistoryClaim restarted =
-                new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, incarnation, false, true));
+                new HistoryClaim(OTHER, false, SHARED, null).with(new Presence(0, incarnation, false, true));
         respondsInEachRound(one, 2, restarted);
         assertThat(one.status().integrity().isEmptyMember()).isFalse();
 

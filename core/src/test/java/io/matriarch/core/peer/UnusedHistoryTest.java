@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZAB-23: the evidence that a server needs before it discards a history without znodes. */
+/** ZAB-20: the evidence that a server needs before it discards a history without znodes. */
 class UnusedHistoryTest {
     private static final EnsembleId OWN = new EnsembleId(11);
     private static final EnsembleId OTHER = new EnsembleId(13);
@@ -41,7 +41,7 @@ class UnusedHistoryTest {
     private static final HistoryClaim INVITING = claim(OTHER, true, true);
 
     private static HistoryClaim claim(EnsembleId id, boolean hasZnodes, boolean isRecipientNew) {
-        return new HistoryClaim(id, false, LAST, null, new Presence(0, 0, isRecipientNew, hasZnodes));
+        return new HistoryClaim(id, false, LAST, null).with(new Presence(0, 0, isRecipientNew, hasZnodes));
     }
 
     private static MemoryDisk unused() {
@@ -193,7 +193,7 @@ class UnusedHistoryTest {
         PeerFixture one = hears(hears(new PeerFixture(1, 3, unused()), 3, BARE), 2, INVITING);
         HistoryClaim invitation =
                 INVITING.with(new Presence(0, lastPresence(one).incarnation(), true, true));
-        HistoryClaim empty = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null, new Presence(7, 0, true, false));
+        HistoryClaim empty = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null).with(new Presence(7, 0, true, false));
         hears(hears(hears(one, 3, empty), 2, invitation), 2, invitation).afterMillis(500);
         one.dialed()
                 .accepts()

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a looking server stops acting on a vote that has become invalid (ZAB-21, ZAB-23, DISK-12, DISK-R17). */
+/** Tests that a looking server stops acting on a vote that has become invalid (ZAB-20, ZAB-21, DISK-12, DISK-R17). */
 class VoteWithdrawalTest {
     private static final SessionRules READ_ONLY = new SessionRules(false, false, true);
     private static final int READ_ONLY_AFTER_MILLIS = 2_000;

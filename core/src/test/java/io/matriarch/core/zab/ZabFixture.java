@@ -16,6 +16,7 @@ import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
+import java.util.Random;
 
 /** What roles work with, for tests of a part: a server alone, in epoch 5 with nothing logged. */
 public final class ZabFixture {
@@ -40,6 +41,7 @@ public final class ZabFixture {
                 new Epochs(gate, 5, 5),
                 new History(gate, database, configurations, recovered, ReplicationConfig.DEFAULT),
                 clientService,
+                new Random(1),
                 now);
     }
 }

@@ -17,7 +17,6 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.ZabFixture;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.EnsembleId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -65,17 +64,6 @@ class ReplicatedHistoryTest {
     }
 
     @Test
-    void onlyTheFirstSnapshotOfAnUnverifiedLeaderKeepsACopy() {
-        history.identity().setLeaderUnverified(true);
-        history.replace(NOW, new DataTree(), 1, z(5, 0));
-        history.replace(NOW, new DataTree(), 2, z(5, 1));
-        assertThat(effects)
-                .containsExactly(
-                        new Effect.InstallSnapshot(1, 1, z(5, 0), true),
-                        new Effect.InstallSnapshot(2, 2, z(5, 1), false));
-    }
-
-    @Test
     void aDiscardedHistoryIsBlankAfterTheReloadDespitePendingProposals() {
         append(Entries.opens(1, 1000, z(5, 1)));
         history.discard(effects::add);
@@ -117,20 +105,5 @@ class ReplicatedHistoryTest {
                 new History(zab.gate(), new Database(recovered.tree()), zab.configurations(), recovered, config);
         assertThat(leader.planFor(z(4, 1), z(4, 3), true, 5))
                 .isEqualTo(readsLog ? new SyncPlan.FromLog(z(4, 2)) : new SyncPlan.Snap());
-    }
-
-    @Test
-    void aRecoveredHistoryIsUnsharedOnlyInItsRecoveryEpoch() {
-        history.identity().adopt(EnsembleId.ofRecovery(5, 42));
-        assertThat(zab.isHistoryUnshared()).isTrue();
-        zab.epochs().accept(6);
-        zab.epochs().enter(6, history);
-        assertThat(zab.isHistoryUnshared()).isFalse();
-    }
-
-    @Test
-    void epochZeroIsNotARecoveryEpoch() {
-        zab.epochs().forgetCurrent();
-        assertThat(zab.isHistoryUnshared()).isFalse();
     }
 }
