@@ -15,6 +15,7 @@ import io.matriarch.junit.Smoke;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
@@ -316,6 +317,50 @@ class BackupCommandTest {
         expect(0, "--servers", addresses, "--to", root);
         assertRestorable(2, last, 2);
         assertRestorable(2, next, 3);
+    }
+
+    /** The ID of a restored ensemble starts with its epoch, so that part does not show a relation. */
+    @Test
+    void cloneThatWasRestoredIntoTheSameEpoch_isRefused() throws Exception {
+        startEnsemble(1, "");
+        create(2);
+        Path source = directory.resolve("source");
+        expect(0, "--servers", addresses, "--to", source);
+        Path data = directory.resolve("data1");
+        for (int clone = 1; clone <= 2; clone++) {
+            servers.remove(1).kill();
+            Files.move(data, directory.resolve("before" + clone));
+            assertThat(new CommandLine(new RestoreCommand())
+                            .setOut(new PrintWriter(new StringWriter()))
+                            .execute("--from=" + source, "--at=latest", "--data-dir=" + data, "--epoch=9", "--yes"))
+                    .isZero();
+            startServer(1);
+            create(5 * clone);
+
+            expect(clone == 1 ? 0 : 3, "--servers", addresses, "--to", root);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ensembleOfOneThatGrows_continuesItsBackupWithoutAGap(boolean endsWithLog) throws Exception {
+        startEnsemble(1, "");
+        create(2);
+        expect(0, "--servers", addresses, "--to", root);
+        Zxid alone = create(1);
+        if (endsWithLog) {
+            expect(0, "--servers", addresses, "--to", root);
+        }
+        EnsembleId before = BackupManifest.read(root).ensemble();
+        servers.remove(1).close();
+        startEnsemble(2, "");
+        Zxid grown = create(1);
+
+        expect(0, "--servers", addresses, "--to", root);
+
+        assertThat(BackupManifest.read(root).ensemble()).isNotEqualTo(before);
+        assertRestorable(1, alone, 3);
+        assertRestorable(1, grown, 4);
     }
 
     /** Retention would delete the last copy of the data. */

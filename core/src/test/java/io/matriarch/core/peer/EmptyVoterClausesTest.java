@@ -230,7 +230,7 @@ class EmptyVoterClausesTest {
     }
 
     @Test
-    void aFounderConfirmsOnlyTheFirstIncarnationOfAVoter() {
+    void aFounderConfirmsAVoterUntilItHasJoined() {
         PeerFixture three = new PeerFixture(3, 3).refuses(1).votesForUs(2);
         three.learner(2).ofOurs().followerInfo(0).ackEpoch(0, Zxid.ZERO).ackNewLeader();
         assertThat(three.status().isServing()).isTrue();
@@ -239,11 +239,15 @@ class EmptyVoterClausesTest {
         assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 7, true, false));
 
         three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(9, 0));
-        assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 9, false, false));
+        assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 9, true, false));
+
+        three.learner(1).ofOursThatIsEmpty().synchronizes(0, 0, Zxid.ZERO);
+        three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(11, 0));
+        assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 11, false, false));
     }
 
     @Test
-    void aServerThatStartedWithDataConfirmsNobody() {
+    void aServerWithUnrecordedDataConfirmsNobody() {
         PeerFixture three = withData();
 
         assertThat(sentTo(three, 1).isRecipientNew()).isFalse();
@@ -374,6 +378,7 @@ class EmptyVoterClausesTest {
     void aFounderDoesNotConfirmAVoterThatRanZooKeeperBefore() {
         PeerFixture three = new PeerFixture(3, 3);
         three.leadsWith(2);
+        three.learner(1).synchronizes(0, 0, Zxid.ZERO);
 
         three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(7, 0));
 
@@ -390,10 +395,9 @@ class EmptyVoterClausesTest {
         return leader;
     }
 
-    /** A server with a shared history may have missed the configuration in which the sender was a voter. */
     @ParameterizedTest
-    @CsvSource({"1, 2, true", "1, 3, true", "2, 3, false", "3, 5, false"})
-    void unlistedServersAreConfirmedOnlyByAnUnsharedHistory(int before, int after, boolean isConfirmed) {
+    @CsvSource({"1, 2", "1, 3", "2, 3", "3, 5"})
+    void unlistedServersThatHaveNeverJoinedAreConfirmed(int before, int after) {
         PeerFixture leader = founder(before);
         for (long sid = before + 1L; sid <= after; sid++) {
             leader.claims(sid, PeerState.LOOKING, sid, Zxid.ZERO, empty(100 + sid, 0));
@@ -401,7 +405,7 @@ class EmptyVoterClausesTest {
 
         for (long sid = before + 1L; sid <= after; sid++) {
             assertThat(sentTo(leader, sid).heardIncarnation()).isEqualTo(100 + sid);
-            assertThat(sentTo(leader, sid).isRecipientNew()).isEqualTo(isConfirmed);
+            assertThat(sentTo(leader, sid).isRecipientNew()).isTrue();
         }
     }
 
@@ -419,15 +423,15 @@ class EmptyVoterClausesTest {
 
     /** A server that joins and is then added by reconfig sends no notification as a member until it has lost its disk. */
     @ParameterizedTest
-    @CsvSource({"7, true", "9, false"})
-    void aFounderRemembersTheIncarnationFromBeforeAVoterWasListed(long incarnation, boolean isConfirmed) {
-        PeerFixture three = PeerFixture.reconfigurable(3, 3, new MemoryDisk());
-        three.claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(7, 0));
-        three.tellsOf(2, PeerState.LOOKING, PeerFixture.configuration(4, 4).withVersion(5));
+    @ValueSource(booleans = {true, false})
+    void aFounderRemembersThatAVoterJoinedBeforeItWasListed(boolean hasJoined) {
+        PeerFixture three = founder(3).claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(7, 0));
+        if (hasJoined) {
+            three.learner(4).ofOursThatIsEmpty().synchronizes(0, 0, Zxid.ZERO);
+        }
+        Configuration grown = PeerFixture.configuration(4, 4).withVersion(NEWER.value());
+        three.disk().configurations(grown, grown);
 
-        three.forget().claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(incarnation, 0));
-
-        assertThat(sentTo(three, 4).heardIncarnation()).isEqualTo(incarnation);
-        assertThat(sentTo(three, 4).isRecipientNew()).isEqualTo(isConfirmed);
+        assertThat(sentTo(three.crashAndRestart(), 4).isRecipientNew()).isEqualTo(!hasJoined);
     }
 }

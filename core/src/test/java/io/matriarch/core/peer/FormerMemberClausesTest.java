@@ -57,11 +57,11 @@ class FormerMemberClausesTest {
                 .looks(3, 3, Zxid.ZERO, 0);
         assertThat(one.effects(Effect.Trace.class))
                 .map(Effect.Trace::event)
-                .filteredOn(TraceEvent.Warning.class::isInstance)
+                .filteredOn(TraceEvent.ForeignHistory.class::isInstance)
                 .map(TraceEvent::sentence)
                 .singleElement()
                 .asString()
-                .contains("server 2", "epoch 6", "version-2");
+                .contains("server 2", "no ID", "set-aside");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a server's storage holds: exactly what was made durable, so that a crash is to forget the server and keep this. */
@@ -38,6 +39,7 @@ public final class MemoryDisk {
     private @Nullable DirectoryRecord record;
     private boolean isDeclaredNew;
     private int emptyBatches;
+    private @Nullable List<MemoryDisk> crashStates;
     private List<SnapshotPiece> snapshot = List.of();
     private Zxid snapshotZxid = Zxid.ZERO;
     private long acceptedEpoch;
@@ -194,6 +196,29 @@ public final class MemoryDisk {
             snapshotZxid = install.zxid();
             log.clear();
         }
+        if (crashStates != null) {
+            crashStates.add(copy());
+        }
+    }
+
+    /** Runs {@code scenario} on a copy of this disk. Returns what a crash would leave before its first write, and after each write. */
+    public List<MemoryDisk> crashStatesOf(Consumer<MemoryDisk> scenario) {
+        List<MemoryDisk> states = new ArrayList<>(List.of(copy()));
+        MemoryDisk used = copy();
+        used.crashStates = states;
+        scenario.accept(used);
+        return states;
+    }
+
+    private MemoryDisk copy() {
+        MemoryDisk copy = new MemoryDisk().log(log).epochs(acceptedEpoch, currentEpoch);
+        copy.record = record;
+        copy.snapshot = snapshot;
+        copy.snapshotZxid = snapshotZxid;
+        copy.committed = committed;
+        copy.lastSeen = lastSeen;
+        copy.isTrusted = isTrusted;
+        return copy.ofEnsemble(ensemble).marked(mark).damaged(damage);
     }
 
     void write(Effect.WriteSnapshot effect) {

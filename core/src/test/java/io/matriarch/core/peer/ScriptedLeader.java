@@ -9,6 +9,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.ForwardedRequest;
@@ -70,6 +71,22 @@ public final class ScriptedLeader {
     public ScriptedLeader leaderInfo(long epoch, EnsembleId ensemble) {
         LeaderInfo info = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.IDENTIFIES, ensemble);
         return sends(PacketType.LEADERINFO, Zxid.of(epoch, 0), info.encode());
+    }
+
+    /** The LEADERINFO of a leader that records admissions. */
+    public ScriptedLeader leaderInfo(long epoch, Provenance provenance) {
+        LeaderInfo info =
+                new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.IDENTIFIES, provenance.ensemble(), provenance);
+        return sends(PacketType.LEADERINFO, Zxid.of(epoch, 0), info.encode());
+    }
+
+    public ScriptedLeader announces(Provenance provenance) {
+        return sends(PacketType.PROVENANCE, Zxid.ZERO, provenance.encode());
+    }
+
+    /** The FOLLOWERINFO or OBSERVERINFO that this leader received. */
+    public LearnerInfo greeting() {
+        return LearnerInfo.decode(packets().get(0).data());
     }
 
     public ScriptedLeader leaderInfoOfOurs(long epoch) {

@@ -5,6 +5,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -18,6 +19,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
 import io.matriarch.wire.quorum.TreeLimit;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A server on our quorum port; the test says each of its packets. One of Apache's unless {@link #ofOurs}. */
 public final class ScriptedLearner {
@@ -28,6 +30,8 @@ public final class ScriptedLearner {
     private final long sid;
     private final LinkId link;
     private int capabilities;
+    private EnsembleId ensemble = EnsembleId.NONE;
+    private @Nullable Long directory;
     private int infoType = PacketType.FOLLOWERINFO;
 
     ScriptedLearner(PeerFixture leader, long sid, LinkId link) {
@@ -48,6 +52,14 @@ public final class ScriptedLearner {
     /** A Matriarch server that supports ensemble IDs but has none. */
     public ScriptedLearner withoutEnsembleId() {
         capabilities = OURS | Capabilities.IDENTIFIES;
+        return this;
+    }
+
+    /** Also reports this ensemble ID, and this directory unless it is null, as for an earlier release. */
+    public ScriptedLearner identifiedBy(EnsembleId id, @Nullable Long firstDirectory) {
+        capabilities |= OURS | Capabilities.IDENTIFIES;
+        ensemble = id;
+        directory = firstDirectory;
         return this;
     }
 
@@ -128,7 +140,7 @@ public final class ScriptedLearner {
 
     public ScriptedLearner followerInfo(long acceptedEpoch, long configVersion) {
         LearnerInfo info =
-                new LearnerInfo(new ServerId(sid), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities);
+                new LearnerInfo(new ServerId(sid), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble, directory);
         return sends(infoType, Zxid.of(acceptedEpoch, 0), info.encode());
     }
 

@@ -1,6 +1,8 @@
 package io.matriarch.core.peer;
 
+import static io.matriarch.core.peer.Entries.entries;
 import static io.matriarch.core.peer.Entries.entry;
+import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
@@ -12,14 +14,16 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
-import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,8 +87,39 @@ class StandaloneHistoryClausesTest {
         assertThat(idOf(new PeerFixture(2, 3, standalone(2)))).isNotEqualTo(id);
     }
 
+    private static EnsembleId forkOf(EnsembleId former, List<LogEntry> log) {
+        return idOf(new PeerFixture(1, 3, standalone(0).log(log).ofEnsemble(former)));
+    }
+
     @Test
-    void anEnsembleOfOneKeepsItsIdAndLosesTheMarkToItsFirstFollower() {
+    void theIdIsOddAndDependsOnlyOnTheContent() {
+        assertThat(forkOf(EnsembleId.NONE, entries(1, 1, 3))).isEqualTo(forkOf(FORMER, entries(1, 1, 3)));
+        assertThat(IntStream.rangeClosed(1, 20).mapToObj(count -> forkOf(EnsembleId.NONE, entries(1, 1, count))))
+                .doesNotHaveDuplicates()
+                .allMatch(id -> (id.value() & 1) == 1);
+    }
+
+    @Test
+    void theIdCoversTheSessionsTheZnodesAndTheLastZxid() {
+        Stream<List<LogEntry>> logs = Stream.of(
+                List.of(Entries.opens(7, 1_000, z(1, 1))),
+                List.of(Entries.opens(9, 1_000, z(1, 1))),
+                List.of(entry(1, 1)),
+                List.of(Entries.closes(7, z(1, 1))),
+                List.of(Entries.opens(7, 1_000, z(1, 1)), Entries.closes(7, z(1, 2))));
+
+        assertThat(logs.map(log -> forkOf(FORMER, log))).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theIdKeepsTheRecoveryEpoch() {
+        EnsembleId former = EnsembleId.ofRecovery(1, 42);
+
+        assertThat(forkOf(former, entries(1, 1, 3))).isNotEqualTo(former).matches(id -> id.recoveryEpoch() == 1);
+    }
+
+    @Test
+    void anEnsembleOfOneTakesARelatedIdAndLosesTheMarkToItsFirstFollower() {
         MemoryDisk disk =
                 new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1).ofEnsemble(FORMER);
         PeerFixture alone = new PeerFixture(1, 1, disk);
@@ -92,15 +127,19 @@ class StandaloneHistoryClausesTest {
 
         alone.learner(2).ofOurs().followerInfo(0).ackEpoch(0, Zxid.ZERO).ackNewLeader();
         assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
-        assertThat(idOf(alone)).isEqualTo(FORMER);
+        assertThat(idOf(alone)).isNotEqualTo(FORMER).matches(FORMER::isRelatedTo);
     }
 
     @Test
-    void aFormerMemberKeepsItsIdForPeersThatHaveOnlyTheSharedPart() {
-        PeerFixture one =
-                formerMember().claims(2, PeerState.LOOKING, 2, SHARED, new HistoryClaim(FORMER, false, SHARED, null));
+    void aFormerMemberLeadsPeersThatHaveOnlyTheSharedPart() {
+        PeerFixture one = formerMember().refuses(3);
+        HistoryClaim prefix = Claims.to(one, Provenance.unrecorded(FORMER), SHARED);
+        one.claims(2, PeerState.LOOKING, 2, SHARED, prefix);
+        assertThat(one.status().integrity().foreignPeers()).isEmpty();
 
-        assertThat(idOf(one)).isEqualTo(FORMER);
+        one.claims(2, PeerState.LOOKING, 1, z(2, 1), prefix).afterMillis(500);
+
+        assertThat(one.learner(2).withoutEnsembleId().synchronizes(1, 1, SHARED).got()).contains("piece", "UPTODATE");
     }
 
     /** The peer already votes for this server, so only its claim shows that it has another transaction 0x200000001. */
@@ -122,7 +161,7 @@ class StandaloneHistoryClausesTest {
         PeerFixture one = formerMember().looks(2, 2, SHARED, peerEpoch).afterMillis(1_000);
 
         assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
-        assertThat(idOf(one).equals(FORMER)).isEqualTo(peerEpoch == 2);
+        assertThat(one.status().integrity().foreignPeers()).hasSize(peerEpoch == 2 ? 0 : 1);
     }
 
     @Test
@@ -133,12 +172,13 @@ class StandaloneHistoryClausesTest {
     }
 
     @Test
-    void anEnsembleOfOneKeepsItsIdWhenNewServersJoin() {
+    void anEnsembleOfOneStaysRelatedToItsIdWhenNewServersJoin() {
         PeerFixture one = formerMember(Kind.ONLY_MEMBER)
                 .looks(2, 2, Zxid.ZERO, 0)
                 .claims(3, PeerState.LEADING, 3, SHARED, other(false));
 
-        assertThat(idOf(one)).isEqualTo(FORMER);
+        assertThat(idOf(one)).matches(FORMER::isRelatedTo);
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
     }
 
     @Test
@@ -411,36 +451,37 @@ class StandaloneHistoryClausesTest {
         assertThat(disk.mark()).isEqualTo(new StandaloneMark(5, SHARED, Kind.STANDALONE, 3));
     }
 
-    /** Simulator seed 80006059. It has stored currentEpoch 3 as the leader, and finds another leader after its crash. */
+    /** A former member that has stored currentEpoch 3 as the leader, and crashed before a follower had its writes. */
     private static PeerFixture interruptedLeader() {
         PeerFixture one = formerMember().elected();
         one.learner(2).followerInfo(1).ackEpoch(1, SHARED);
         assertThat(one.disk().currentEpoch()).isEqualTo(3);
-        return one.crashAndRestart().forget().hearsOf(3, 5);
+        return one.crashAndRestart();
     }
 
+    /** Another copy that ran alone can have the same zxids, so the leader's last zxid proves nothing. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anInterruptedLeaderRefusesAHistoryWithoutItsWrites(boolean isSnapshot) {
-        PeerFixture one = interruptedLeader();
-        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
-        if (isSnapshot) {
-            sendsSnapshot(three, List.of(entry(1, 1), entry(5, 1)));
-        } else {
-            three.trunc(SHARED).newLeader(5);
-        }
+    @ValueSource(longs = {1, 2, 5})
+    void anInterruptedLeaderRefusesAHistoryWithoutItsWrites(long epoch) {
+        PeerFixture one = interruptedLeader().hearsOf(3, 5);
+        HistoryClaim former = Claims.to(one, Provenance.unrecorded(FORMER), Zxid.of(epoch, 1));
+        one.claims(3, PeerState.LEADING, 3, former.verified(), former).claims(2, PeerState.FOLLOWING, 3, former.verified(), former);
 
         assertThat(one.disk().last()).isEqualTo(Zxid.of(2, 1));
-        assertThat(idOf(one)).isNotEqualTo(FORMER);
-        assertThat(one.forget().hearsOf(3, 5).effects(Effect.ConnectToLeader.class))
-                .isEmpty();
+        assertThat(one.status().integrity().foreignPeers()).hasSize(2);
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
+    private static ScriptedLeader leaderOfSameFork(PeerFixture server) {
+        Provenance fork = server.disk().record().provenance();
+        return Claims.findsLeader(server, fork, z(5, 1)).leaderInfo(5, fork);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anInterruptedLeaderFollowsAPeerThatHasCaughtUp(boolean isSnapshot) {
         PeerFixture one = interruptedLeader();
-        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
+        ScriptedLeader three = leaderOfSameFork(one);
         if (isSnapshot) {
             sendsSnapshot(three, List.of(entry(1, 1), entry(2, 1), entry(5, 1)));
         } else {
@@ -485,7 +526,7 @@ class StandaloneHistoryClausesTest {
         respondsInEachRound(one, 2, grown(incarnation));
 
         HistoryClaim restarted =
-                new HistoryClaim(OTHER, false, SHARED, null).with(new Presence(0, incarnation, false, true));
+                Claims.to(one, Claims.ensembleOf(3, 2, 3).with(OTHER), SHARED);
         respondsInEachRound(one, 2, restarted);
         assertThat(one.status().integrity().isEmptyMember()).isFalse();
 
@@ -493,19 +534,18 @@ class StandaloneHistoryClausesTest {
         assertThat(one.status().integrity().isEmptyMember()).isTrue();
     }
 
-    /** Simulator seed 6955: another copy that ran alone can have the same zxids, so a DIFF proves nothing. */
     @Test
-    void anInterruptedLeaderOmitsItsIdToObtainASnapshot() {
-        Bytes greeting = interruptedLeader().dialed().accepts().packets().get(0).data();
+    void anInterruptedLeaderOmitsItsIdForALeaderThatCouldAdoptIt() {
+        PeerFixture one = interruptedLeader().says(3, PeerState.LEADING, 3, z(2, 1), 5).says(2, PeerState.FOLLOWING, 3, z(2, 1), 5);
 
-        assertThat(LearnerInfo.decode(greeting).ensemble()).isEqualTo(EnsembleId.NONE);
+        assertThat(one.dialed().accepts().greeting().ensemble()).isEqualTo(EnsembleId.NONE);
     }
 
     /** Simulator seed 22027: the leader has logged the writes, but has not applied them yet. */
     @Test
     void anInterruptedLeaderAcceptsAnOlderSnapshotThatItsWritesFollow() {
         PeerFixture one = interruptedLeader();
-        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
+        ScriptedLeader three = leaderOfSameFork(one);
         three.snap(SHARED, MemoryDisk.tree(List.of(entry(1, 1)))).sendsCommitted(List.of(entry(2, 1)));
         three.newLeader(5).upToDate();
 

@@ -121,11 +121,11 @@ class UnusedHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0", "2, 1"})
-    void aBlankStandaloneHistoryIsDiscardedOnlyIfThereAreOtherVoters(int voters, int expected) {
-        assertThat(discards(
-                        new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE))))
-                .hasSize(expected);
+    @CsvSource({"1, 2", "2, 0"})
+    void aBlankStandaloneHistoryLosesItsEpochOnlyIfThereAreOtherVoters(int voters, long epoch) {
+        PeerFixture one = new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE));
+
+        assertThat(one.disk().currentEpoch()).isEqualTo(epoch);
     }
 
     @Test
@@ -158,17 +158,21 @@ class UnusedHistoryTest {
         assertThat(discards(hears(one, 2, FOREIGN))).isEmpty();
     }
 
+    /** A server with znodes must restart to lose them, which closes its connection. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void foreignDataThatWasReportedBeforeTheServerLastServedMustBeReportedAgain(boolean isInvited) {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void foreignDataThatWasReportedBeforeTheServerLastServedCountsOnlyWhileConnected(boolean isInvited, boolean isConnected) {
         HistoryClaim claim = isInvited ? INVITING : FOREIGN;
         PeerFixture one = new PeerFixture(1, 5, unused());
         ScriptedLeader leader = synchronizes(one);
         hears(one, 2, claim);
+        if (!isConnected) {
+            one.step(new Event.ElectionLinkDown(new ServerId(2)));
+        }
         leader.upToDate().disconnects();
 
         hears(hears(one, 4, claim), 5, FOREIGN);
-        assertThat(discards(one)).isEmpty();
+        assertThat(discards(one)).hasSize(isConnected ? 1 : 0);
 
         assertThat(discards(hears(one, 2, claim))).hasSize(1);
     }
@@ -197,7 +201,7 @@ class UnusedHistoryTest {
         hears(hears(hears(one, 3, empty), 2, invitation), 2, invitation).afterMillis(500);
         one.dialed()
                 .accepts()
-                .leaderInfo(2, OTHER)
+                .leaderInfo(2, Claims.ensembleOf(3, 2).with(OTHER))
                 .snap(LAST, MemoryDisk.tree(entries(1, 1, 7)))
                 .newLeader(2)
                 .upToDate();

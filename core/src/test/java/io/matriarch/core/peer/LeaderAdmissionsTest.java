@@ -1,0 +1,240 @@
+package io.matriarch.core.peer;
+
+import static io.matriarch.core.peer.Claims.ID;
+import static io.matriarch.core.peer.Claims.OTHER;
+import static io.matriarch.core.peer.Claims.directoryOf;
+import static io.matriarch.core.peer.Claims.diskOf;
+import static io.matriarch.core.peer.Claims.ensembleOf;
+import static io.matriarch.core.peer.Claims.writesOf;
+import static io.matriarch.core.peer.Entries.entries;
+import static io.matriarch.core.peer.Entries.z;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.wire.Admissions;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.Provenance;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.LeaderInfo;
+import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.quorum.QuorumPacket;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How a leader records its learners, and passes the record on (ZAB-20, ZAB-21). */
+class LeaderAdmissionsTest {
+    private static final Zxid LAST = z(1, 2);
+    private static final Provenance WITHOUT_ONE = ensembleOf(3, 2, 3);
+    private static final Provenance ALL = ensembleOf(3, 1, 2, 3);
+
+    private static PeerFixture leader(Provenance provenance) {
+        return new PeerFixture(3, 3, diskOf(3, provenance)).elected();
+    }
+
+    private static ScriptedLearner joins(PeerFixture leader, long sid) {
+        return leader.learner(sid).identifiedBy(leader.disk().ensemble(), directoryOf(sid)).synchronizes(1, 1, LAST);
+    }
+
+    private static ScriptedLearner empty(PeerFixture leader, long sid, long directory) {
+        return leader.learner(sid).ofOursThatIsEmpty().identifiedBy(EnsembleId.NONE, directory);
+    }
+
+    private static LeaderInfo offeredTo(ScriptedLearner learner) {
+        return LeaderInfo.decode(learner.packets(PacketType.LEADERINFO).get(0).data());
+    }
+
+    private static List<Provenance> changesOf(ScriptedLearner learner) {
+        return learner.packets(PacketType.PROVENANCE).stream()
+                .map(packet -> Provenance.decode(new JuteReader(requireNonNull(packet.data()))))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"discovery", "synchronization", "broadcast"})
+    void newLeaderWaitsUntilTheAdmissionIsDurable(String phase) {
+        PeerFixture three = leader(WITHOUT_ONE);
+        if (phase.equals("broadcast")) {
+            joins(three, 2);
+        } else if (phase.equals("synchronization")) {
+            three.learner(2).followerInfo(1).ackEpoch(1, LAST);
+        }
+        ScriptedLearner one = empty(three, 1, directoryOf(1)).followerInfo(0);
+        three.forget().holdStorage();
+
+        assertThat(one.ackEpoch(0, Zxid.ZERO).readsAll().got()).doesNotContain("NEWLEADER (2,0)");
+        assertThat(three.stored(1).disk().record().provenance()).isEqualTo(ALL);
+        three.stored();
+        assertThat(one.readsAll().got()).containsSubsequence("PROVENANCE (0,0)", "NEWLEADER (2,0)");
+    }
+
+    @Test
+    void eachFollowerReceivesEachChangeOnce() {
+        PeerFixture three = leader(WITHOUT_ONE);
+        ScriptedLearner two = joins(three, 2);
+        assertThat(offeredTo(two).provenance()).isEqualTo(WITHOUT_ONE);
+
+        ScriptedLearner one = empty(three, 1, directoryOf(1)).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(changesOf(two)).containsExactly(ALL);
+
+        assertThat(changesOf(one.ackNewLeader())).containsExactly(ALL);
+        assertThat(changesOf(two)).containsExactly(ALL);
+    }
+
+    @Test
+    void aFollowerReceivesTheAdmissionsThatItMissedWhileItSynchronized() {
+        PeerFixture three = leader(WITHOUT_ONE);
+        ScriptedLearner two = three.learner(2).identifiedBy(ID, directoryOf(2)).followerInfo(1).ackEpoch(1, LAST);
+        joins(three, 1);
+
+        assertThat(changesOf(two.ackNewLeader())).containsExactly(ALL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void zooKeeperAndEarlierReleasesAreAdmittedButReceiveNoRecord(boolean isZooKeeper) {
+        PeerFixture three = leader(ensembleOf(3, 3));
+        ScriptedLearner two = isZooKeeper ? three.learner(2) : three.learner(2).identifiedBy(ID, null);
+        two.synchronizes(1, 1, LAST);
+        joins(three, 1);
+
+        assertThat(offeredTo(two).provenance()).isNull();
+        assertThat(two.got()).noneMatch(packet -> packet.startsWith("PROVENANCE") || packet.startsWith("ENSEMBLEID"));
+        assertThat(three.disk().record().provenance().admissions().directories()).containsEntry(new ServerId(2), Admissions.UNKNOWN);
+    }
+
+    @Test
+    void existingDataGetsAnIdWhenTheLastVoterFollows() {
+        PeerFixture three = PeerFixture.withHistory(3, 3).elected();
+        ScriptedLearner earlier = three.learner(2).withoutEnsembleId().synchronizes(1, 1, LAST);
+        assertThat(three.disk().ensemble()).isEqualTo(EnsembleId.NONE);
+
+        ScriptedLearner one = joins(three, 1);
+        joins(three, 4);
+
+        EnsembleId id = three.disk().ensemble();
+        assertThat(id.isKnown()).isTrue();
+        assertThat(earlier.packets(PacketType.ENSEMBLEID)).map(QuorumPacket::zxid).containsExactly(id.value());
+        assertThat(changesOf(one)).map(Provenance::ensemble).endsWith(id);
+    }
+
+    @Test
+    void existingDataGetsNoIdWhileAVoterRunsZooKeeper() {
+        PeerFixture three = PeerFixture.withHistory(3, 3).elected();
+        three.learner(2).synchronizes(1, 1, LAST);
+        joins(three, 1);
+
+        assertThat(three.disk().ensemble()).isEqualTo(EnsembleId.NONE);
+    }
+
+    @Test
+    void inUnrecordedDataEveryVoterCountsAsAdmitted() {
+        PeerFixture three = leader(Provenance.unrecorded(ID));
+        joins(three, 2);
+
+        Admissions known = three.disk().record().provenance().admissions();
+        assertThat(known.directories().values()).containsExactly(0L, 0L, 0L);
+        assertThat(known.isComplete()).isTrue();
+    }
+
+    @Test
+    void theVotersAreRecordedOnlyOnceAQuorumHasTheHistory() {
+        PeerFixture three = leader(ensembleOf(2, 1, 2, 3));
+        ScriptedLearner two = three.learner(2).identifiedBy(ID, directoryOf(2)).followerInfo(1).ackEpoch(1, LAST);
+        assertThat(writesOf(three)).doesNotContain("StoreAdmissions");
+
+        assertThat(changesOf(two.ackNewLeader())).containsExactly(ALL);
+        assertThat(three.disk().record().provenance()).isEqualTo(ALL);
+    }
+
+    @Test
+    void aLearnerThatHasNotPromisedIsNotAdmitted() {
+        PeerFixture three = leader(WITHOUT_ONE);
+        empty(three, 1, directoryOf(1)).followerInfo(0);
+        joins(three, 2);
+
+        assertThat(three.disk().record().provenance()).isEqualTo(WITHOUT_ONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnlistedServerIsAdmittedUnlessItObserves(boolean observes) {
+        PeerFixture three = leader(ALL);
+        joins(three, 2);
+        ScriptedLearner four = empty(three, 4, directoryOf(4));
+
+        assertThat((observes ? four.ofObservers() : four).synchronizes(0, 0, Zxid.ZERO).got()).contains("UPTODATE");
+        assertThat(three.disk().record().provenance()).isEqualTo(observes ? ALL : ensembleOf(3, 1, 2, 3, 4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"101, DIFF", "7, SNAP", "0, SNAP"})
+    void aReplacedDiskIsRefilledByASnapshotAndNotRecorded(long directory, String method) {
+        PeerFixture three = leader(ALL);
+        joins(three, 2);
+
+        assertThat(empty(three, 1, directory).synchronizes(0, 0, Zxid.ZERO).got()).anyMatch(packet -> packet.startsWith(method));
+        assertThat(three.disk().record().provenance()).isEqualTo(ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, DIFF", "2, SNAP"})
+    void aLearnerBeforeTheStartOfAForkReceivesASnapshot(int start, String method) {
+        PeerFixture three = leader(ALL.forked(OTHER, Zxid.ZERO, z(1, start)));
+
+        assertThat(three.learner(1).synchronizes(1, 1, z(1, 1)).got()).anyMatch(packet -> packet.startsWith(method));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEmptyZooKeeperServerCompletesAQuorumOnlyIfItIsNew(boolean isNew) {
+        ScriptedLearner one = leader(isNew ? WITHOUT_ONE : ALL).learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+
+        assertThat(one.readsAll().got().contains("NEWLEADER (2,0)")).isEqualTo(isNew);
+    }
+
+    @Test
+    void aLearnerOfAnotherEnsembleIsDropped() {
+        assertThat(leader(ALL).learner(1).identifiedBy(OTHER, 7L).followerInfo(1).got()).containsExactly("CLOSED");
+    }
+
+    @Test
+    void anEmptyLearnerMayHavePromisedAnEpochBeforeARecovery() {
+        MemoryDisk disk = new MemoryDisk().epochs(5, 5).log(entries(5, 1, 1)).ofEnsemble(EnsembleId.ofRecovery(5, 42));
+
+        assertThat(empty(new PeerFixture(3, 3, disk).elected(), 1, 7).followerInfo(2).got()).containsExactly("LEADERINFO (6,0)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEnsembleOfOneForksForAnObserverButNotForABackup(boolean isBackup) {
+        PeerFixture alone = new PeerFixture(1, 1, diskOf(1, ALL));
+        ScriptedLearner learner = isBackup ? alone.learner(9).identifiedBy(ID, null) : empty(alone, 9, 7);
+
+        assertThat(learner.ofObservers().synchronizes(0, 0, Zxid.ZERO).got()).contains("UPTODATE");
+        assertThat(offeredTo(learner).ensemble()).isEqualTo(alone.disk().ensemble());
+        assertThat(alone.disk().record().provenance().equals(ALL)).isEqualTo(isBackup);
+        assertThat(alone.disk().mark().equals(StandaloneMark.NONE)).isEqualTo(!isBackup);
+    }
+
+    @Test
+    void aStandaloneServerStoresNoIdAndNoAdmissions() {
+        assertThat(writesOf(PeerFixture.standalone(new MemoryDisk()).afterMillis(500)))
+                .containsExactly("StoreAcceptedEpoch", "StoreStandaloneMark", "StoreCurrentEpoch");
+    }
+
+    @Test
+    void aServerThatIsAloneByReconfigurationStaysAMember() {
+        Configuration only = PeerFixture.configuration(1, 1).withVersion(LAST.value());
+        PeerFixture one = PeerFixture.reconfigurable(1, 1, diskOf(1, ALL).configurations(only, only));
+
+        assertThat(one.afterMillis(1).disk().mark()).isEqualTo(StandaloneMark.NONE);
+        assertThat(one.disk().record().provenance()).isEqualTo(ensembleOf(1, 1, 2, 3));
+    }
+}

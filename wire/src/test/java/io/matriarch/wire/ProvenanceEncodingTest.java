@@ -1,0 +1,84 @@
+package io.matriarch.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.HistoryClaim.Presence;
+import io.matriarch.wire.election.HistoryClaim.Stored;
+import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.LeaderInfo;
+import io.matriarch.wire.quorum.LearnerInfo;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The bytes of the records that carry a provenance. Each extends the format of earlier releases, which ignore what follows it. */
+class ProvenanceEncodingTest {
+    private static final ServerId TWO = new ServerId(2);
+    private static final EnsembleId ID = new EnsembleId(13);
+    private static final Provenance PROVENANCE = Provenance.founded(new EnsembleId(11))
+            .forked(ID, Zxid.of(1, 5), Zxid.of(2, 3))
+            .with(Admissions.NONE.admit(TWO, -7).withVoters(new TreeSet<>(List.of(TWO))));
+    private static final String ENCODED = "000000000000000d 000000000000000b 0000000100000005 0000000200000003"
+            + " 00000001 0000000000000002 fffffffffffffff9 00000001 0000000000000002 01";
+
+    private static <T> void check(T value, Function<T, Bytes> encode, Function<Bytes, T> decode, String hex) {
+        Bytes bytes = Bytes.wrap(HexFormat.of().parseHex(hex.replace(" ", "")));
+        assertThat(encode.apply(value)).isEqualTo(bytes);
+        assertThat(decode.apply(CodecProperties.inTheMiddle(bytes))).isEqualTo(value);
+    }
+
+    @Test
+    void provenance() {
+        check(PROVENANCE, value -> value.encode(), bytes -> Provenance.decode(new JuteReader(bytes)), ENCODED);
+        CodecProperties.refusesEveryCut(PROVENANCE.encode(), bytes -> Provenance.decode(new JuteReader(bytes)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, , ''",
+        "13, , 000000000000000d",
+        "13, 7, 000000000000000d 0000000000000007",
+        "0, 7, 0000000000000000 0000000000000007",
+        "0, 0, 0000000000000000 0000000000000000"
+    })
+    void learnerInfo(long id, @Nullable Long directory, String tail) {
+        LearnerInfo info = new LearnerInfo(TWO, 0x10000, 5, 3, new EnsembleId(id), directory);
+
+        check(info, LearnerInfo::encode, LearnerInfo::decode, "0000000000000002 00010000 0000000000000005 4d545243 00000003" + tail);
+        CodecProperties.survivesEveryCut(info.encode(), LearnerInfo::decode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false, ''", "13, false, 000000000000000d", "13, true, 000000000000000d", "0, true, 0000000000000000"})
+    void leaderInfo(long id, boolean isRecorded, String tail) {
+        LeaderInfo info = new LeaderInfo(0x10000, 3, new EnsembleId(id), isRecorded ? PROVENANCE : null);
+
+        check(info, LeaderInfo::encode, LeaderInfo::decode, "00010000 4d545243 00000003" + tail + (isRecorded ? ENCODED : ""));
+        CodecProperties.survivesEveryCut(info.encode(), LeaderInfo::decode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void notification(boolean isRecorded) {
+        Notification plain = new Notification(PeerState.LOOKING, TWO, Zxid.ZERO, 1, 0, 2, "version=0");
+        Stored stored = isRecorded ? new Stored(4, Zxid.of(3, 2), PROVENANCE) : null;
+        HistoryClaim claim = new HistoryClaim(ID, false, Zxid.of(3, 1), null, null, stored).with(new Presence(5, 6, true, false, true));
+        String hex = HexFormat.of().formatHex(plain.encode().toByteArray())
+                + "4d545243 000000000000000d 00 0000000300000001 00 0000000000000005 0000000000000006 01 00 01"
+                + (isRecorded ? "0000000000000004 0000000300000002" + ENCODED : "");
+
+        check(plain.with(claim), Notification::encode, Notification::decode, hex);
+        assertThat(claim.provenance()).isEqualTo(isRecorded ? PROVENANCE : Provenance.unrecorded(ID));
+        CodecProperties.survivesEveryCut(plain.with(claim).encode(), Notification::decode);
+        CodecProperties.survivesNoise(new Random(1), plain.with(claim).encode(), Notification::decode);
+    }
+}
