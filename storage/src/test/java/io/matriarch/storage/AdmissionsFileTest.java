@@ -124,4 +124,15 @@ class AdmissionsFileTest {
             }
         }
     }
+
+    /** Its peers would otherwise take the server for a new one, and it would vote without the writes that it has acknowledged. */
+    @Test
+    void aDirectoryThatHasKeptOnlyThisFileLosesItsIdentity() throws IOException {
+        file.write(RECORD);
+        MemoryFileSystem wiped = new MemoryFileSystem();
+        wiped.put(FILE, files.bytes(FILE));
+
+        assertThat(Histories.recover(wiped).origin.record()).isNull();
+        assertThat(Histories.recover(wiped.afterPowerLoss(Loss.ALL, new Random(1))).origin.record()).isNull();
+    }
 }

@@ -86,4 +86,10 @@ class ProvenanceTest {
     void missingIdsAreNotRelated() {
         assertThat(EnsembleId.NONE.isRelatedTo(EnsembleId.NONE)).isFalse();
     }
+
+    /** The backup of one would otherwise accept the other. */
+    @Test
+    void twoRecoveriesIntoTheSameEpochAreNotRelated() {
+        assertThat(EnsembleId.ofRecovery(9, 0x12345678).isRelatedTo(EnsembleId.ofRecovery(9, 0x76543210))).isFalse();
+    }
 }

@@ -319,28 +319,6 @@ class BackupCommandTest {
         assertRestorable(2, next, 3);
     }
 
-    /** The ID of a restored ensemble starts with its epoch, so that part does not show a relation. */
-    @Test
-    void cloneThatWasRestoredIntoTheSameEpoch_isRefused() throws Exception {
-        startEnsemble(1, "");
-        create(2);
-        Path source = directory.resolve("source");
-        expect(0, "--servers", addresses, "--to", source);
-        Path data = directory.resolve("data1");
-        for (int clone = 1; clone <= 2; clone++) {
-            servers.remove(1).kill();
-            Files.move(data, directory.resolve("before" + clone));
-            assertThat(new CommandLine(new RestoreCommand())
-                            .setOut(new PrintWriter(new StringWriter()))
-                            .execute("--from=" + source, "--at=latest", "--data-dir=" + data, "--epoch=9", "--yes"))
-                    .isZero();
-            startServer(1);
-            create(5 * clone);
-
-            expect(clone == 1 ? 0 : 3, "--servers", addresses, "--to", root);
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void ensembleOfOneThatGrows_continuesItsBackupWithoutAGap(boolean endsWithLog) throws Exception {

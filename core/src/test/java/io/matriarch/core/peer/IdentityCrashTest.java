@@ -2,6 +2,7 @@ package io.matriarch.core.peer;
 
 import static io.matriarch.core.peer.Claims.ID;
 import static io.matriarch.core.peer.Claims.OTHER;
+import static io.matriarch.core.peer.Claims.directoryOf;
 import static io.matriarch.core.peer.Claims.diskOf;
 import static io.matriarch.core.peer.Claims.ensembleOf;
 import static io.matriarch.core.peer.Claims.findsLeader;
@@ -153,6 +154,19 @@ class IdentityCrashTest {
         PeerFixture restarted = hears(restart(one.stored().disk()), 2, admitted, SHARED);
 
         assertThat(restarted.toldTo(2)).endsWith("LOOKING (2, (1,2), 1)");
+    }
+
+    @Test
+    void aNewServerThatCrashesWhileItJoinsStillVotes() {
+        MemoryDisk promised = new MemoryDisk().recorded(directoryOf(1), Provenance.founded(EnsembleId.NONE));
+        Consumer<MemoryDisk> joins = disk -> findsLeader(restart(disk), ALL, SHARED)
+                .leaderInfo(2, ALL)
+                .diff(SHARED)
+                .sendsCommitted(entries(1, 1, 2))
+                .newLeader(2);
+
+        assertThat(afterCrashes(promised, joins))
+                .allSatisfy(server -> assertThat(hears(server, 2, ALL, START).toldTo(2)).endsWith("LOOKING (2, (2,1), 2)"));
     }
 
     @Test

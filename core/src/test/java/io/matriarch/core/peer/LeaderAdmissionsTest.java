@@ -58,7 +58,7 @@ class LeaderAdmissionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"discovery", "synchronization", "broadcast"})
-    void newLeaderWaitsUntilTheAdmissionIsDurable(String phase) {
+    void theAdmissionIsTheFirstWriteAndAnEstablishedLeaderWaitsForIt(String phase) {
         PeerFixture three = leader(WITHOUT_ONE);
         if (phase.equals("broadcast")) {
             joins(three, 2);
@@ -68,7 +68,7 @@ class LeaderAdmissionsTest {
         ScriptedLearner one = empty(three, 1, directoryOf(1)).followerInfo(0);
         three.forget().holdStorage();
 
-        assertThat(one.ackEpoch(0, Zxid.ZERO).readsAll().got()).doesNotContain("NEWLEADER (2,0)");
+        assertThat(one.ackEpoch(0, Zxid.ZERO).readsAll().got().contains("NEWLEADER (2,0)")).isEqualTo(!phase.equals("broadcast"));
         assertThat(three.stored(1).disk().record().provenance()).isEqualTo(ALL);
         three.stored();
         assertThat(one.readsAll().got()).containsSubsequence("PROVENANCE (0,0)", "NEWLEADER (2,0)");
@@ -236,5 +236,12 @@ class LeaderAdmissionsTest {
 
         assertThat(one.afterMillis(1).disk().mark()).isEqualTo(StandaloneMark.NONE);
         assertThat(one.disk().record().provenance()).isEqualTo(ensembleOf(1, 1, 2, 3));
+    }
+
+    @Test
+    void anAddedVoterIsFilledByASnapshot() {
+        PeerFixture two = new PeerFixture(2, 3, diskOf(2, ensembleOf(2, 1, 2))).elected();
+
+        assertThat(empty(two, 3, directoryOf(3)).synchronizes(0, 0, Zxid.ZERO).got()).contains("piece", "UPTODATE");
     }
 }

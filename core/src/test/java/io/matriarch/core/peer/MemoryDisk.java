@@ -148,8 +148,10 @@ public final class MemoryDisk {
 
     public Recovered recovered() {
         DatabaseLoader loader = new DatabaseLoader(false);
+        HistoryOrigin origin = new HistoryOrigin(mark, isDeclaredNew, record);
         if (damage != null) {
-            loader.finished(new StoredState(acceptedEpoch, currentEpoch, false, ensemble, damage));
+            loader.finished(
+                    new StoredState(acceptedEpoch, currentEpoch, false, ensemble, damage, KeeperMembers.NONE, origin));
             return loader.recovered();
         }
         loader.snapshotStarted(snapshotZxid);
@@ -162,7 +164,7 @@ public final class MemoryDisk {
                 ensemble,
                 null,
                 KeeperMembers.NONE,
-                new HistoryOrigin(mark, isDeclaredNew, record)));
+                origin));
         return loader.recovered();
     }
 

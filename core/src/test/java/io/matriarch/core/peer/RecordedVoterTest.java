@@ -58,13 +58,6 @@ class RecordedVoterTest {
     }
 
     @Test
-    void aDirectoryThatHasKeptOnlyItsRecordHasLostItsData() {
-        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().recorded(directoryOf(1), ALL));
-
-        assertThat(awaited(hears(one, 2, ALL, LAST))).containsExactly(3L);
-    }
-
-    @Test
     void aMemberOnAReplacedDiskReportsItsFirstDirectory() {
         PeerFixture one = new PeerFixture(1, 3, diskOf(1, ALL).recorded(7, ALL));
 

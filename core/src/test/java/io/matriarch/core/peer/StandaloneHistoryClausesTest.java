@@ -332,12 +332,13 @@ class StandaloneHistoryClausesTest {
     /** The former leader logged a create just before it would have given way too. */
     @Test
     void aServerThatHasGivenWayVotesAlthoughItsFormerPeerHasNot() {
-        PeerFixture one = unusedMember()
+        Provenance former = Claims.ensembleOf(3, 1, 3);
+        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).recorded(Claims.directoryOf(1), former))
                 .claims(3, PeerState.LOOKING, 3, Zxid.ZERO, ofFormer(0, false))
                 .claims(2, PeerState.LOOKING, 2, SHARED, grown(0));
         long incarnation = incarnationOf(one);
 
-        respondsInEachRound(one, 3, ofFormer(incarnation, true));
+        respondsInEachRound(one, 3, Claims.to(one, former, SHARED));
         respondsInEachRound(one, 2, grown(incarnation)).afterMillis(500);
 
         assertThat(one.effects(Effect.DiscardHistory.class)).hasSize(1);
