@@ -84,4 +84,10 @@ class AdmissionsTest {
     void everyFieldCountsForEquality() {
         assertThat(FIRST).isNotIn(Admissions.NONE.admit(ONE, 9), FIRST.incomplete(), FIRST.withVoters(servers(1)));
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true", "2, false"})
+    void aRecordPredatesAVoterIfItListsOnlyOthers(int voters, boolean predates) {
+        assertThat(FIRST.withVoters(servers(voters)).predates(TWO)).isEqualTo(predates);
+    }
 }

@@ -184,7 +184,7 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.ForeignHistory(new ServerId(2), new EnsembleId(0xb), new EnsembleId(0xa)),
                         Level.WARN,
-                        "has data of ensemble 000000000000000a, but server 2 belongs to another ensemble, 000000000000000b. Neither server discards its data for the other's, so they do not form a quorum together. Decide which data to keep. Stop the servers that have the other data and move their version-2 directories away. Then start them while a server with the right data is running"),
+                        "has data of ensemble 000000000000000a, but server 2 belongs to another ensemble, 000000000000000b. Neither server discards its data for the other's, so they do not form a quorum together. Decide which data to keep. Stop the servers that have the other data, and run 'matriarch set-aside ZOO_CFG' on each. Then start them while a server with the right data is running"),
                 said(
                         new TraceEvent.DigestMismatch(LAST, "asking for a snapshot"),
                         Level.WARN,
