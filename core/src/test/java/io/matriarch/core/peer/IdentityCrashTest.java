@@ -105,6 +105,15 @@ class IdentityCrashTest {
                 .containsOnly(new Stored(1, SHARED, ALL));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberWithoutTransactionsReturnsWithItsEpoch(boolean isStandalone) {
+        MemoryDisk idle = new MemoryDisk().epochs(1, 1).recorded(directoryOf(1), ALL);
+        PeerFixture alone = isStandalone ? PeerFixture.standalone(idle) : new PeerFixture(1, 1, idle);
+
+        assertThat(lastOf(restart(alone.disk())).stored()).isEqualTo(new Stored(1, Zxid.ZERO, ALL));
+    }
+
     @Test
     void aFollowerStoresTheProvenanceThenTheHistoryAndThenTheEpoch() {
         assertThat(writesOf(takesFork(diskOf(1, ALL))))

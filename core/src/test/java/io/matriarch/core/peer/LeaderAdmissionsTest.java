@@ -19,6 +19,7 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
@@ -243,5 +244,24 @@ class LeaderAdmissionsTest {
         PeerFixture two = new PeerFixture(2, 3, diskOf(2, ensembleOf(2, 1, 2))).elected();
 
         assertThat(empty(two, 3, directoryOf(3)).synchronizes(0, 0, Zxid.ZERO).got()).contains("piece", "UPTODATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderLearnsTheAdmissionsOfAFollowerOfItsOwnEnsemble(boolean isOwn) {
+        PeerFixture three = leader(WITHOUT_ONE);
+        three.claims(2, PeerState.LOOKING, 3, LAST, Claims.to(three, isOwn ? ALL : ALL.with(OTHER), LAST));
+
+        assertThat(three.learner(2).identifiedBy(EnsembleId.NONE, directoryOf(2)).synchronizes(1, 1, LAST).got()).contains("UPTODATE");
+        assertThat(three.disk().record().provenance()).isEqualTo(isOwn ? ALL : WITHOUT_ONE);
+    }
+
+    @Test
+    void anEnsembleOfOneClaimsTheIdThatItsFirstFollowerWillGet() {
+        PeerFixture alone = new PeerFixture(1, 1, diskOf(1, ALL)).looks(2, 2, Zxid.ZERO, 0);
+        EnsembleId claimed = Claims.lastOf(alone).ensemble();
+
+        assertThat(alone.learner(3).identifiedBy(ID, directoryOf(3)).followerInfo(1).got()).containsExactly("CLOSED");
+        assertThat(offeredTo(empty(alone, 2, 7).followerInfo(0)).ensemble()).isEqualTo(claimed).isNotEqualTo(ID);
     }
 }

@@ -23,6 +23,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.quorum.PacketType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -185,5 +186,37 @@ class RecordedVoterTest {
         one.follows(3, 2);
 
         assertThat(lastOf(one.crashAndRestart()).provenance().admissions().isNew(new ServerId(2), 7)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "2, true", "2, false"})
+    void aClaimVouchesOnlyForATrustedHistory(int transactions, boolean isTrusted) {
+        MemoryDisk disk = new MemoryDisk().log(entries(1, 1, transactions)).epochs(1, 1);
+
+        HistoryClaim claim = lastOf(new PeerFixture(1, 3, isTrusted ? disk : disk.distrusted()));
+
+        assertThat(claim.isBlank()).isEqualTo(transactions == 0);
+        assertThat(claim.verified()).isEqualTo(isTrusted ? disk.last() : Zxid.NONE);
+        assertThat(requireNonNull(claim.presence()).hasZnodes()).isEqualTo(isTrusted && transactions > 0);
+    }
+
+    @Test
+    void anEmptyServerClaimsThatItIsBlank() {
+        assertThat(lastOf(new PeerFixture(1, 3)).isBlank()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerIsNoLongerEmptyOnceItHasStoredAnEpoch(boolean leads) {
+        PeerFixture two = new PeerFixture(2, 3);
+        if (leads) {
+            two.elected().learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        } else {
+            two.turnsTo(3).accepts().leaderInfo(1).diff(Zxid.ZERO).newLeader(1);
+        }
+
+        two.forget().looks(4, 4, Zxid.ZERO, 0);
+
+        assertThat(requireNonNull(lastOf(two).presence()).incarnation()).isZero();
     }
 }

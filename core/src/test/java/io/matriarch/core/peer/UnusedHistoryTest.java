@@ -209,4 +209,12 @@ class UnusedHistoryTest {
 
         assertThat(lastPresence(hears(one.forget(), 3, empty)).isRecipientNew()).isTrue();
     }
+
+    @Test
+    void aVoteFromBeforeTheDiscardIsNotThatOfAWitness() {
+        PeerFixture one = new PeerFixture(1, 3, withDeletedZnode().marked(STANDALONE)).looks(2, 2, LAST, 1);
+        assertThat(one.status().integrity().awaitedVoters()).map(ServerId::value).containsExactly(2L, 3L);
+
+        assertThat(one.looks(2, 2, LAST, 1).status().integrity().awaitedVoters()).map(ServerId::value).containsExactly(3L);
+    }
 }
