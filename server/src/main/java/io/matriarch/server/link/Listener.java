@@ -35,7 +35,9 @@ public final class Listener {
     private final Spec spec;
     private final Binding binding;
     private final Outcome outcome;
+    /** The latest socket. It is set before its bind completes, so that closing also cancels a pending bind. */
     private @Nullable Channel channel;
+
     private boolean isOpen;
     private int generation;
     private int failures;
@@ -136,10 +138,10 @@ public final class Listener {
     public void close() {
         isOpen = false;
         generation++;
-        if (channel != null) {
-            channel.close();
-            channel = null;
+        if (channel != null && channel.isOpen()) {
+            transport.closingPorts().close(channel);
         }
+        channel = null;
     }
 
     private void attempt(int attempted) {
@@ -153,9 +155,7 @@ public final class Listener {
         names.resolve(spec.host(), new NameLookup.Answer() {
             @Override
             public void found(InetAddress address) {
-                if (attempted == generation) {
-                    bind(attempted, new InetSocketAddress(address, spec.port()));
-                }
+                bind(attempted, new InetSocketAddress(address, spec.port()));
             }
 
             @Override
@@ -173,14 +173,20 @@ public final class Listener {
     }
 
     private void bind(int attempted, InetSocketAddress address) {
+        transport.closingPorts().afterRelease(() -> {
+            if (attempted == generation) {
+                bindNow(attempted, address);
+            }
+        });
+    }
+
+    private void bindNow(int attempted, InetSocketAddress address) {
         ChannelFuture bound = binding.bind(address);
+        channel = bound.channel();
         bound.addListener(done -> {
             if (!done.isSuccess()) {
                 retry(attempted, String.valueOf(done.cause().getMessage()));
-            } else if (attempted != generation) {
-                bound.channel().close();
-            } else {
-                channel = bound.channel();
+            } else if (attempted == generation) {
                 outcome.bound((InetSocketAddress) bound.channel().localAddress());
             }
         });

@@ -35,6 +35,7 @@ public final class Transport {
 
     private final EventLoopGroup group;
     private final EventLoop loop;
+    private final ClosingPorts closingPorts;
     /** Event loop only. */
     private final Set<Channel> open = new LinkedHashSet<>();
     /** Event loop only. */
@@ -56,11 +57,17 @@ public final class Transport {
         IoHandlerFactory factory = SleepingHandler.factory(NioIoHandler.newFactory());
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(threadName, true), factory);
         loop = group.next();
+        closingPorts = new ClosingPorts(loop);
     }
 
     /** Returns the event loop, whose thread is the core thread. */
     public EventLoop loop() {
         return loop;
+    }
+
+    /** Returns the ports that were closed but may not be free yet. */
+    public ClosingPorts closingPorts() {
+        return closingPorts;
     }
 
     /** Returns a bootstrap for a listening socket. {@code accepted} is added to each accepted channel and must be sharable. */

@@ -102,7 +102,7 @@ public final class QuorumPort {
         this.observerMasterPort = limits.observerMasterPort();
         this.isOnAll = limits.listensOnAllAddresses();
         this.watch = new QuorumPortChecker(
-                transport.loop(),
+                transport,
                 names,
                 QuorumPortChecker.PAUSE_MILLIS,
                 problem -> events.add(new Event.QuorumPortChecked(problem)));
@@ -210,7 +210,7 @@ public final class QuorumPort {
         watch.begin();
     }
 
-    /** Starts accepting learners. Binds in this iteration of the event loop, or keeps retrying. */
+    /** Starts accepting learners. Binds as soon as the previous socket has released the port, and retries if that fails. */
     public void listen() {
         watch.pause();
         listeners.open();

@@ -1,7 +1,9 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.server.link.ClosingPorts;
 import io.matriarch.server.link.Listener;
 import io.matriarch.server.link.NameLookup;
+import io.matriarch.server.link.Transport;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -25,6 +27,7 @@ final class QuorumPortChecker {
     static final int PAUSE_MILLIS = 2_000;
 
     private final EventLoop loop;
+    private final ClosingPorts closingPorts;
     private final NameLookup names;
     private final int pauseMillis;
     private final Consumer<@Nullable String> listener;
@@ -45,9 +48,10 @@ final class QuorumPortChecker {
      * @param pauseMillis the interval between checks
      * @param listener called when the result changes: with the reason if no address can be bound, or else with null
      */
-    QuorumPortChecker(EventLoop loop, NameLookup names, int pauseMillis, Consumer<@Nullable String> listener) {
+    QuorumPortChecker(Transport transport, NameLookup names, int pauseMillis, Consumer<@Nullable String> listener) {
         this.pauseMillis = pauseMillis;
-        this.loop = loop;
+        this.loop = transport.loop();
+        this.closingPorts = transport.closingPorts();
         this.names = names;
         this.listener = listener;
     }
@@ -75,7 +79,7 @@ final class QuorumPortChecker {
         generation++;
     }
 
-    /** Resumes checking after one interval, when the listening sockets are certain to be closed. */
+    /** Resumes checking after one interval. */
     void resume() {
         if (!isWatching) {
             isWatching = true;
@@ -87,11 +91,11 @@ final class QuorumPortChecker {
     private void later() {
         int current = ++generation;
         loop.schedule(
-                () -> {
+                () -> closingPorts.afterRelease(() -> {
                     if (current == generation) {
                         tryAll();
                     }
-                },
+                }),
                 pauseMillis,
                 TimeUnit.MILLISECONDS);
     }

@@ -43,6 +43,7 @@ class ListenersTest {
     private final RecordedEvents events = new RecordedEvents();
     private final BlockingQueue<Channel> accepted = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> gaveUp = new LinkedBlockingQueue<>();
+    private final AtomicReference<Runnable> onNextAccept = new AtomicReference<>(() -> {});
     private int port;
 
     @BeforeEach
@@ -128,6 +129,64 @@ class ListenersTest {
         assertThat(gaveUp).isEmpty();
     }
 
+    @Test
+    void aPortIsReopenedWhileItsSocketIsStillClosing() throws Exception {
+        Listeners listeners = listening();
+        onLoop(() -> {
+            listeners.close();
+            listeners.open();
+        });
+        assertListensAtFirstTry();
+    }
+
+    @Test
+    void aPortIsReopenedWhileItsSocketIsStillBinding() throws Exception {
+        Listeners listeners = listeners(false, 0);
+        onLoop(() -> {
+            listeners.at(List.of(new HostPort("127.0.0.1", port)));
+            listeners.open();
+            listeners.close();
+            listeners.open();
+        });
+        assertListensAtFirstTry();
+    }
+
+    /** Timers that are due run between an I/O event and the next select, so a delay alone would not be enough. */
+    @Test
+    void aPortIsReopenedDuringAnIoEvent() throws Exception {
+        Listeners listeners = listening();
+        onNextAccept.set(() -> {
+            listeners.close();
+            listeners.open();
+        });
+        dialUntilAccepted("127.0.0.1");
+        assertListensAtFirstTry();
+    }
+
+    @Test
+    void aPortMovesToAnotherSpellingOfItsAddress() throws Exception {
+        Listeners listeners = listening();
+        onLoop(() -> listeners.at(List.of(new HostPort("::ffff:127.0.0.1", port))));
+        assertListensAtFirstTry();
+    }
+
+    private Listeners listening() throws Exception {
+        Listeners listeners = listeners(false, 0);
+        onLoop(() -> listeners.at(List.of(new HostPort("127.0.0.1", port))));
+        onLoop(listeners::open);
+        dialUntilAccepted("127.0.0.1");
+        return listeners;
+    }
+
+    private void assertListensAtFirstTry() {
+        // The closing socket can still take a connection and then reset it, so connect until one is accepted.
+        await().ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+            new Socket(InetAddress.getByName("127.0.0.1"), port).close();
+            return !accepted.isEmpty();
+        });
+        assertThat(events.hasTraces()).as("a warning about the port").isFalse();
+    }
+
     private Listeners listeners(boolean isOnAllAddresses, int tries) {
         return new Listeners(
                 transport,
@@ -137,6 +196,7 @@ class ListenersTest {
                 new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        onNextAccept.getAndSet(() -> {}).run();
                         accepted.add(channel);
                     }
                 },

@@ -2,19 +2,25 @@ package io.matriarch.server.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Loopback;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.server.link.Listener;
 import io.matriarch.server.link.NameLookup;
+import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.election.HostPort;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +42,7 @@ class QuorumPortCheckerTest {
 
     private QuorumPortChecker watch(int pauseMillis, List<HostPort> addresses) {
         QuorumPortChecker watch = new QuorumPortChecker(
-                transport.loop(), names, pauseMillis, problem -> told.add(problem == null ? FREE : problem));
+                transport, names, pauseMillis, problem -> told.add(problem == null ? FREE : problem));
         watch.at(addresses);
         return watch;
     }
@@ -122,6 +128,34 @@ class QuorumPortCheckerTest {
             onLoop(watch::resume);
             assertThat(told.poll(10, TimeUnit.SECONDS)).contains(":" + own.getLocalPort());
         }
+    }
+
+    /** An interval of 0 has the same effect as a stall of the event loop that is longer than the interval. */
+    @Test
+    void theServersOwnClosingSocketIsNotReported() throws Exception {
+        int port = FreePorts.next();
+        QuorumPortChecker watch = watch(0, List.of(new HostPort("127.0.0.1", port)));
+        CompletableFuture<Listener> own = new CompletableFuture<>();
+        CountDownLatch due = new CountDownLatch(1);
+        ChannelInitializer<Channel> stopsListening = new ChannelInitializer<>() {
+            @Override
+            @SuppressWarnings("FutureReturnValueIgnored") // the latch reports the result
+            protected void initChannel(Channel channel) {
+                own.join().close();
+                watch.resume();
+                transport.loop().schedule(due::countDown, 0, TimeUnit.MILLISECONDS);
+            }
+        };
+        Listener.Spec spec = new Listener.Spec("quorum port", "127.0.0.1", port, -1, 1, 0);
+        own.complete(
+                new Listener(transport, names, new RecordedEvents(), spec, stopsListening, new Listener.Outcome() {}));
+        onLoop(own.join()::open);
+        onLoop(() -> {}); // the bind is a task of its own
+
+        new Socket(InetAddress.getByName("127.0.0.1"), port).close();
+
+        assertThat(due.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(told).isEmpty();
     }
 
     private static ServerSocket taken() throws IOException {
