@@ -50,7 +50,7 @@ class BrokenElectionsTest {
         DefectAssertions.inAnyRun()
                 .by(Invariant.LEADER_JOINED)
                 .isCaught(Defect.changes(
-                        "election.FastElectionAttempt.handleSettledVote", ElectionDefects.PassedOverOnce.class));
+                        "election.FastElectionAttempt.recordSettledVote", ElectionDefects.PassedOverOnce.class));
     }
 
     /** ZOOKEEPER-3479. */

@@ -51,8 +51,12 @@ final class DefectAssertions {
         return new DefectAssertions(isPromising, List.of(names));
     }
 
+    /** The election's own checks are turned off, because they would stop the server before the simulator sees the defect. */
     void isCaught(Defect defect) {
-        defect.during(() -> isCaught(WorldParts.CORRECT));
+        defect.and(Defect.skips("election.ElectionInvariants.checkVote"))
+                .and(Defect.skips("election.ElectionInvariants.checkDecision"))
+                .and(Defect.skips("election.ElectionInvariants.checkConfiguration"))
+                .during(() -> isCaught(WorldParts.CORRECT));
     }
 
     void isCaught(WorldParts broken) {

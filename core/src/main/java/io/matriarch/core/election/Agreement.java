@@ -32,14 +32,18 @@ final class Agreement {
     private final TreeMap<ServerId, ReceivedVote> deferred = new TreeMap<>();
 
     private State state = State.NONE;
+    private @Nullable Vote vote;
+    private long round;
     private long reachedNanos;
     private long endNanos;
     private boolean hasConnected;
 
     /** Starts the hold, unless it has already started for this agreement. */
-    void reached(Now now, boolean isOnSelf) {
+    void reached(Now now, Vote agreed, long inRound, boolean isOnSelf) {
         if (state == State.NONE) {
             state = State.HELD;
+            vote = agreed;
+            round = inRound;
             reachedNanos = now.nanos();
             endNanos = now.plusMillis(isOnSelf ? HOLD_MILLIS : UNCONNECTED_HOLD_MILLIS);
             hasConnected = false;
@@ -78,6 +82,11 @@ final class Agreement {
     /** The time at which the agreement was reached. Valid only while {@link #isReached}. */
     long reachedNanos() {
         return reachedNanos;
+    }
+
+    /** Whether the latest agreement was on this vote in this round. */
+    boolean isOn(Vote other, long inRound) {
+        return other.equals(vote) && inRound == round;
     }
 
     boolean isHeld() {

@@ -70,8 +70,8 @@ final class CandidateFilter {
      * that configuration (ADR 7).
      */
     boolean beats(Vote vote, Vote other) {
-        // Others may still vote for the history that an empty server had before it lost its disk (ZAB-21).
-        boolean isFormerSelf = vote.leader().equals(self) && ownVote.isAbstention();
+        // Others may still vote for the history that this server had before it lost its disk or truncated its log.
+        boolean isFormerSelf = vote.leader().equals(self) && !vote.equals(ownVote);
         return !isFormerSelf
                 && isCandidate(vote.leader())
                 && (isFree(other) || vote.isGreaterThan(other))

@@ -1,10 +1,15 @@
 package io.matriarch.core.election;
 
+import io.matriarch.core.election.RecordedInput.Abstention;
+import io.matriarch.core.election.RecordedInput.LookingVote;
+import io.matriarch.core.election.RecordedInput.NonVoterQuery;
+import io.matriarch.core.election.RecordedInput.RoundOver;
+import io.matriarch.core.election.RecordedInput.RulesChanged;
+import io.matriarch.core.election.RecordedInput.SettledVote;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.port.TraceEvent.DecisionRule;
-import io.matriarch.core.port.TraceEvent.VoteRule;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -16,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One FastLeaderElection attempt, from entering LOOKING to leaving it (ELECTION-3.6 to ELECTION-3.8).
+ *
+ * <p>Each input handler only records facts. {@link #settle} then derives the vote, the agreement and the decision from them.
  *
  * <p>Within a round, this server's vote only increases, and each voter's vote is at least its own history. Therefore, once every voter has
  * responded and no vote beats this server's, no better vote can arrive (ELECTION-F1).
@@ -35,9 +42,10 @@ public final class FastElectionAttempt implements ElectionAttempt {
     private final RoundVotes roundVotes;
     private final SettledVotes settledVotes;
     private final VoteBroadcaster announcements;
+    private final ElectionInvariants invariants;
+    private final VoteSelector selector;
     private final Agreement agreement = new Agreement();
 
-    private Vote preferred;
     private @Nullable Decision decision;
 
     FastElectionAttempt(FastLeaderElection election, Vote ownVote) {
@@ -49,27 +57,393 @@ public final class FastElectionAttempt implements ElectionAttempt {
         this.roundVotes = new RoundVotes(election);
         this.candidates = new CandidateFilter(election, ownVote, roundVotes);
         this.settledVotes = new SettledVotes(election, candidates, roundVotes);
-        this.preferred = ownVote;
         this.announcements = new VoteBroadcaster(election, ownVote);
+        this.invariants = new ElectionInvariants(election.membership(), ownVote, election.round());
+        this.selector = new VoteSelector(election, ownVote, roundVotes, candidates, announcements, invariants);
     }
+
+    // --- inputs ---------------------------------------------------------------------------------------------------
 
     void begin(Now now, String trigger) {
-        election.beginRound(now);
-        roundVotes.clear();
-        roundVotes.proposalChanges();
-        settledVotes.clear();
-        candidates.roundBegins();
-        announcements.roundBegins();
-        agreement.end();
-        decision = null;
-        preferred = candidates.first();
-        out.trace(new TraceEvent.ElectionStarted(election.round(), inRound(preferred), trigger));
-        announcements.announce(now, preferred);
-        evaluate(now);
+        settle(now, new RoundOver(trigger, false));
     }
 
-    private TraceEvent.Vote inRound(Vote vote) {
-        return vote.inRound(election.round());
+    @Override
+    public void abandon(Now now, String reason) {
+        settle(now, candidateLost(reason));
+    }
+
+    @Override
+    public void received(Now now, ServerId from, Notification n) {
+        agreement.discard(from);
+        settle(now, recordNotification(from, n));
+    }
+
+    @Override
+    public void ignored(Now now, ServerId from) {
+        agreement.discard(from);
+        settledVotes.remove(from);
+        settle(now, RecordedInput.FACTS);
+    }
+
+    /** Marks {@code peer}, which refused a connection, as down until it connects or sends a notification (ELECTION-F2). */
+    @Override
+    public void refused(Now now, ServerId peer) {
+        if (!verifier.isVoter(peer) || peer.equals(self)) {
+            return;
+        }
+        if (roundVotes.noteDown(peer)) {
+            out.trace(new TraceEvent.PeerKnownDown(peer));
+        }
+        agreement.discard(peer);
+        roundVotes.remove(peer); // a candidate must not wait for this voter to connect
+        boolean isLost = isDecidedFor(peer) || candidate().equals(peer);
+        settle(now, isLost ? candidateLost("server " + peer + " refuses connections") : RecordedInput.FACTS);
+    }
+
+    /** Called when this server becomes a candidate or stops being one. */
+    void candidacyChanged(Now now) {
+        boolean isLost = candidate().equals(self) && !candidates.isSelf();
+        String reason = "other servers cannot connect to this server as leader";
+        settle(now, isLost ? candidateLost(reason) : RecordedInput.FACTS);
+    }
+
+    /** Compat: the hold stays short for a ZooKeeper candidate, which waits for initLimit instead of releasing its voters. */
+    @Override
+    public void connectedToLeader(Now now) {
+        if (!roundVotes.isOfZooKeeper(candidate())) {
+            agreement.connected(now);
+        }
+    }
+
+    @Override
+    public void learnersConnected(Now now, Set<ServerId> learners) {
+        if (roundVotes.noteConnected(learners)) {
+            settle(now, RecordedInput.FACTS);
+        }
+    }
+
+    @Override
+    public void linkUp(ServerId peer) {
+        roundVotes.noteUp(peer);
+        announcements.heard(peer);
+    }
+
+    @Override
+    public void reconsider(Now now) {
+        settle(now, new RulesChanged());
+    }
+
+    @Override
+    public void timePassed(Now now) {
+        agreement.timePassed(now);
+        boolean isReadmitted = decision == null && election.passedOver().readmitOverdue(now, election.sinceNanos());
+        settle(now, isReadmitted ? new RulesChanged() : RecordedInput.FACTS);
+        resendIfDue(now);
+    }
+
+    /** Resends the vote. If resending has long failed to make a quorum agree, only a new round lets the voters lower their votes. */
+    private void resendIfDue(Now now) {
+        announcements.repeatToAllIfDue(now);
+        boolean isStalled = announcements.isAtMaxInterval();
+        if (!announcements.isRepeatDue(now)) {
+            return;
+        }
+        if (isStalled && isCounting() && verifier.isQuorum(roundVotes::isLooking)) {
+            begin(now, "a quorum has voted in this round without reaching agreement");
+        } else {
+            announcements.repeatTo(voter -> roundVotes.backs(voter, vote()));
+        }
+    }
+
+    private static RecordedInput candidateLost(String reason) {
+        return new RoundOver(reason, true);
+    }
+
+    // --- recording notifications ----------------------------------------------------------------------------------
+
+    private RecordedInput recordNotification(ServerId from, Notification n) {
+        ReceivedVote received = ReceivedVote.of(n);
+        if (isNonVoter(from)) {
+            return received.isLooking() ? new NonVoterQuery(from) : RecordedInput.FACTS;
+        }
+        announcements.heard(from);
+        if (received.isLooking() && received.vote().isAbstention()) {
+            return recordAbstention(from, n.round());
+        }
+        if (!mayLead(n.leader())) {
+            return RecordedInput.FACTS;
+        }
+        roundVotes.noteUp(from);
+        out.trace(new TraceEvent.VoteReceived(from, n.state(), received.vote().inRound(n.round())));
+        return recordVote(from, received);
+    }
+
+    /** Votes from non-voters are not counted (ZOOKEEPER-1789, ZOOKEEPER-2988; ELECTION-2.5). */
+    private boolean isNonVoter(ServerId from) {
+        return !verifier.isVoter(from);
+    }
+
+    /** Votes for non-voters are not counted (ZOOKEEPER-764; ELECTION-2.5). */
+    private boolean mayLead(ServerId candidate) {
+        return verifier.isVoter(candidate);
+    }
+
+    private RecordedInput recordAbstention(ServerId from, long round) {
+        settledVotes.remove(from);
+        if (!countsVotes()) {
+            return RecordedInput.FACTS;
+        }
+        election.passedOver().heardOfNoCandidate();
+        roundVotes.noteUp(from);
+        roundVotes.remove(from);
+        return new Abstention(from, round);
+    }
+
+    private RecordedInput recordVote(ServerId from, ReceivedVote received) {
+        return switch (received.state()) {
+            case LOOKING -> recordLookingVote(from, received);
+            case FOLLOWING, LEADING -> recordSettledVote(from, received);
+            case OBSERVING -> RecordedInput.FACTS;
+        };
+    }
+
+    private RecordedInput recordLookingVote(ServerId from, ReceivedVote received) {
+        settledVotes.remove(from);
+        // A server with an untrusted history may lack writes that it acknowledged, so it neither counts nor is counted.
+        if (ownVote.zxid().equals(Zxid.NONE)) {
+            return RecordedInput.FACTS;
+        }
+        if (received.vote().zxid().equals(Zxid.NONE)) {
+            roundVotes.remove(from);
+            return RecordedInput.FACTS;
+        }
+        if (mustDefer(from, received)) {
+            return defer(from, received);
+        }
+        boolean isOutdated = received.round() < election.round();
+        String problem = isOutdated ? null : whyCannotLeadWith(received.vote());
+        if (problem != null) {
+            election.setRound(received.round()); // the sender gives up that vote only for a round above its own
+            return candidateLost("server " + from + " " + problem);
+        }
+        boolean isFirst = !roundVotes.contains(from);
+        if (isOutdated && !vote().isAbstention()) {
+            roundVotes.remove(from); // its vote in this round has been superseded
+        } else {
+            roundVotes.put(from, received);
+        }
+        return new LookingVote(from, received, isFirst);
+    }
+
+    /** The reason why a vote for this server must not win; null if it may, or if it names another server. */
+    private @Nullable String whyCannotLeadWith(Vote vote) {
+        if (!vote.leader().equals(self)) {
+            return null;
+        }
+        if (vote.isGreaterThan(ownVote)) {
+            // This server cast it before it truncated its log, so it claims entries that are gone.
+            return "holds a stale vote for this server that is ahead of its current history";
+        }
+        return candidates.isSelf() ? null : "votes for this server, which currently cannot lead";
+    }
+
+    private RecordedInput recordSettledVote(ServerId from, ReceivedVote received) {
+        if (roundVotes.isOfThisRound(received)) {
+            roundVotes.put(from, received);
+        } else {
+            roundVotes.remove(from); // it has left this round since it voted
+        }
+        settledVotes.put(from, received);
+        RecordedInput input = new SettledVote(from, received);
+        // A leader that lacks a quorum may be defeated, so it does not get a voter that is promised to another.
+        boolean isPromised = agreement.isHeld() && !isConcession(input);
+        if (isPromised && namesAnotherLeader(received) && settledVotes.needsThisServer(received)) {
+            return defer(from, received);
+        }
+        return input;
+    }
+
+    /** Whether the vote would end a held agreement. Only the agreed candidate itself may do that (ELECTION-F11). */
+    private boolean mustDefer(ServerId from, ReceivedVote received) {
+        boolean isBetter = roundVotes.isOfThisRound(received) && candidates.beats(received.vote(), vote());
+        return agreement.isHeld()
+                && !from.equals(candidate())
+                && (isBetter || received.round() > election.round());
+    }
+
+    private RecordedInput defer(ServerId from, ReceivedVote received) {
+        out.trace(new TraceEvent.VoteDeferred(from, received.vote().inRound(received.round()), candidate()));
+        agreement.defer(from, received);
+        roundVotes.remove(from); // if this server is the candidate, it may have lost its quorum
+        return RecordedInput.FACTS;
+    }
+
+    /** Records one deferred vote as if it had just arrived. Returns null if there is none, or if the agreement is still held. */
+    private @Nullable RecordedInput recordDeferredVote() {
+        var due = agreement.nextDue();
+        return due == null ? null : recordVote(due.getKey(), due.getValue());
+    }
+
+    // --- settling -------------------------------------------------------------------------------------------------
+
+    /**
+     * Derives the vote, the agreement and the decision from the recorded facts. The end of a hold releases the deferred votes, and each
+     * gets a pass of its own. The loop ends because no vote is deferred without a hold, and none is released during one.
+     */
+    private void settle(Now now, RecordedInput recorded) {
+        for (RecordedInput input = recorded; input != null; input = recordDeferredVote()) {
+            if (input instanceof RoundOver over) {
+                beginRound(now, over);
+            }
+            selector.update(now, input);
+            revokeOutdatedDecision();
+            joinEstablishedLeader(now, input);
+            DecisionRule elected = countVotes(now);
+            if (!isAgreementIntact(input, elected != null)) {
+                agreement.end();
+            }
+            if (elected != null) {
+                agree(now, elected);
+            }
+        }
+    }
+
+    private void beginRound(Now now, RoundOver over) {
+        if (over.isCandidateLost()) {
+            drop(over.reason());
+        }
+        settledVotes.clear();
+        selector.beginRound(now, over.reason());
+    }
+
+    /** A decision is tentative, because no epoch has been promised yet. It lasts only as long as its basis (ELECTION-F6). */
+    private void revokeOutdatedDecision() {
+        Decision decided = decision;
+        if (decided == null) {
+            return;
+        }
+        if (decided.rule() != DecisionRule.LEADER_WORD) {
+            if (!decided.vote().equals(vote()) || decided.round() != election.round()) {
+                // The trace names the round of the better vote, like the VoteChanged before it.
+                drop(decided.vote().inRound(election.round()), "a better vote came");
+            }
+        } else if (settledVotes.get(decided.leader()) == null) {
+            drop("that server is looking for a leader again");
+        } else if (isReplaced(decided.leader())) {
+            drop("a quorum now votes for server " + candidate());
+        }
+    }
+
+    /**
+     * A server can report LEADING for up to {@code initLimit} while it waits for followers. If its former supporters are looking again and
+     * agree with this server on another candidate, they will not return.
+     */
+    private boolean isReplaced(ServerId leader) {
+        return countsVotes()
+                && settledVotes.hasLostQuorum(leader)
+                && verifier.isQuorum(voter -> roundVotes.isLooking(voter) && roundVotes.backs(voter, vote()));
+    }
+
+    /**
+     * Decides for a leader that already has a quorum. Only a fresh report replaces a decision, because the stored reports may be older than
+     * the votes that led to it. The vote stays as it is: with the leader's new epoch, it would be a vote that no candidate has cast.
+     */
+    private void joinEstablishedLeader(Now now, RecordedInput input) {
+        List<ReceivedVote> reports = List.of();
+        if (input instanceof SettledVote settled) {
+            reports = List.of(settled.received());
+        } else if (input instanceof RulesChanged && decision == null) {
+            reports = settledVotes.all();
+        }
+        for (ReceivedVote report : reports) {
+            Decision established = namesAnotherLeader(report) ? settledVotes.leaderNamedIn(report) : null;
+            if (established != null) {
+                decide(now, established);
+                return;
+            }
+        }
+    }
+
+    /** A report that names this server may date from before a restart, so only the votes of this round can make it lead (ELECTION-4.5). */
+    private boolean namesAnotherLeader(ReceivedVote report) {
+        ServerId leader = report.vote().leader();
+        return !leader.equals(self) && !isDecidedFor(leader);
+    }
+
+    /** Returns the rule by which this server's candidate is elected; null if it is not, or if this server has already decided. */
+    private @Nullable DecisionRule countVotes(Now now) {
+        if (!isCounting()) {
+            return null;
+        }
+        selector.resumeCandidacyIfNeeded(now);
+        return roundVotes.outcome(now, vote());
+    }
+
+    /**
+     * A candidate's agreement lasts while a quorum votes for it. A voter's lasts as long as its decision, even without that quorum, because
+     * the candidate may already count on the voter.
+     */
+    private boolean isAgreementIntact(RecordedInput input, boolean isElected) {
+        boolean isSupported = decision == null ? isElected : decision.rule() != DecisionRule.LEADER_WORD;
+        return isSupported && agreement.isOn(vote(), election.round()) && !isConcession(input);
+    }
+
+    /** Whether the candidate has just reported that it follows. A stored report proves nothing, because it can predate the candidacy. */
+    private boolean isConcession(RecordedInput input) {
+        return input instanceof SettledVote settled
+                && settled.from().equals(candidate())
+                && settled.received().state() == PeerState.FOLLOWING;
+    }
+
+    /** A voter decides immediately. The candidate waits for a quorum to connect, because the votes that it has counted can be outdated. */
+    private void agree(Now now, DecisionRule rule) {
+        boolean isSelf = candidate().equals(self);
+        agreement.reached(now, vote(), election.round(), isSelf);
+        if (!isSelf || roundVotes.isConfirmed(vote()) || agreement.isExpiredUnchallenged()) {
+            decide(now, new Decision(vote(), election.round(), rule));
+        }
+    }
+
+    private void decide(Now now, Decision decided) {
+        invariants.checkDecision(decided, roundVotes.byVoter(), settledVotes.byVoter());
+        decision = decided;
+        PeerState joining = election.membership().isObserver() ? PeerState.OBSERVING : PeerState.FOLLOWING;
+        PeerState as = decided.leader().equals(self) ? PeerState.LEADING : joining;
+        out.trace(new TraceEvent.LeaderDecided(
+                decided.vote().inRound(decided.round()), as, decided.rule(), now.millisSince(election.sinceNanos())));
+    }
+
+    /** Gives up the decision, or the candidate if there is no decision. */
+    private void drop(String reason) {
+        drop(decision == null ? vote().inRound(election.round()) : decision.vote().inRound(decision.round()), reason);
+    }
+
+    private void drop(TraceEvent.Vote dropped, String reason) {
+        out.trace(new TraceEvent.DecisionDropped(dropped, reason));
+        decision = null;
+    }
+
+    // --- results --------------------------------------------------------------------------------------------------
+
+    private Vote vote() {
+        return selector.vote();
+    }
+
+    private boolean isDecidedFor(ServerId leader) {
+        return decision != null && decision.leader().equals(leader);
+    }
+
+    private boolean isCounting() {
+        return decision == null && countsVotes();
+    }
+
+    /**
+     * Whether this server may decide from the votes of the round. An observer joins only a server that reports LEADING (ELECTION-3.12),
+     * because votes do not show whether the winner will gather a quorum.
+     */
+    private boolean countsVotes() {
+        return verifier.isVoter(self) && !ownVote.zxid().equals(Zxid.NONE);
     }
 
     /** The current decision, or null. A better vote or a newer round revokes it (ELECTION-F6), unless it is held (ELECTION-F11). */
@@ -86,142 +460,13 @@ public final class FastElectionAttempt implements ElectionAttempt {
     /** Whether a quorum votes for this server, so that it may be elected at any moment (ELECTION-F5). */
     @Override
     public boolean isLikelyToLead() {
-        return roundVotes.hasQuorum() && preferred.leader().equals(self);
+        return roundVotes.hasQuorum() && candidate().equals(self);
     }
 
     @Override
     public @Nullable ServerId expectedWinner(ServerId lostLeader) {
-        Vote best = roundVotes.hasQuorum() ? preferred : candidates.bestExpected(preferred, lostLeader);
+        Vote best = roundVotes.hasQuorum() ? vote() : candidates.bestExpected(vote(), lostLeader);
         return best.isAbstention() || !countsVotes() ? null : best.leader();
-    }
-
-    // --- events --------------------------------------------------------------------------------------------------
-
-    @Override
-    public void received(Now now, ServerId from, Notification n) {
-        agreement.discard(from);
-        handle(now, from, n);
-        if (agreement.isHeld()) {
-            evaluate(now); // any notification can cost a candidate its quorum
-        }
-        handleDeferredVotes(now);
-    }
-
-    @Override
-    public void ignored(Now now, ServerId from) {
-        agreement.discard(from);
-        looksAgain(from);
-        evaluate(now);
-    }
-
-    private void handle(Now now, ServerId from, Notification n) {
-        if (isNonVoter(from)) {
-            if (n.state() == PeerState.LOOKING && !preferred.isAbstention()) {
-                // Reply with the current vote and round. Unlike an old decision, they cannot mislead the sender
-                // (ELECTION-3.12).
-                announcements.answerNonVoter(now, from);
-            }
-            return;
-        }
-        announcements.heard(from);
-        if (!mayLead(n.leader())) {
-            if (Vote.of(n).isAbstention()) {
-                handleAbstention(now, from, n);
-            }
-            return;
-        }
-        roundVotes.noteUp(from);
-        ReceivedVote received = ReceivedVote.of(n);
-        out.trace(new TraceEvent.VoteReceived(from, n.state(), received.vote().inRound(n.round())));
-        switch (n.state()) {
-            case LOOKING -> handleLookingVote(now, from, received);
-            case FOLLOWING, LEADING -> handleSettledVote(now, from, received);
-            case OBSERVING -> {}
-        }
-    }
-
-    /** Votes from non-voters are not counted (ZOOKEEPER-1789, ZOOKEEPER-2988; ELECTION-2.5). */
-    private boolean isNonVoter(ServerId from) {
-        return !verifier.isVoter(from);
-    }
-
-    /** Votes for non-voters are not counted (ZOOKEEPER-764; ELECTION-2.5). */
-    private boolean mayLead(ServerId candidate) {
-        return verifier.isVoter(candidate);
-    }
-
-    /** Marks {@code peer}, which refused a connection, as down until it connects or sends a notification (ELECTION-F2). */
-    @Override
-    public void refused(Now now, ServerId peer) {
-        if (!verifier.isVoter(peer) || peer.equals(self)) {
-            return;
-        }
-        if (roundVotes.noteDown(peer)) {
-            out.trace(new TraceEvent.PeerKnownDown(peer));
-        }
-        agreement.discard(peer);
-        roundVotes.remove(peer); // a candidate must not wait for this voter to connect
-        boolean isDecidedFor = decision != null && decision.leader().equals(peer);
-        if (isDecidedFor || preferred.leader().equals(peer)) {
-            abandon(now, "server " + peer + " refuses connections");
-        } else {
-            evaluate(now);
-            handleDeferredVotes(now);
-        }
-    }
-
-    /** Compat: the hold stays short for a ZooKeeper candidate, which waits for initLimit instead of releasing its voters. */
-    @Override
-    public void connectedToLeader(Now now) {
-        if (!roundVotes.isOfZooKeeper(preferred.leader())) {
-            agreement.connected(now);
-        }
-    }
-
-    @Override
-    public void learnersConnected(Now now, Set<ServerId> learners) {
-        if (roundVotes.noteConnected(learners)) {
-            evaluate(now);
-        }
-    }
-
-    @Override
-    public void linkUp(ServerId peer) {
-        roundVotes.noteUp(peer);
-        announcements.heard(peer);
-    }
-
-    @Override
-    public void timePassed(Now now) {
-        agreement.timePassed(now);
-        handleDeferredVotes(now);
-        if (decision == null && election.passedOver().readmitOverdue(now, election.sinceNanos())) {
-            reconsider(now);
-        }
-        evaluate(now);
-        announcements.repeatToAllIfDue(now);
-        boolean isLongSaid = announcements.isAtMaxInterval();
-        if (!announcements.isRepeatDue(now)) {
-            return;
-        }
-        if (isLongSaid && decision == null && countsVotes() && verifier.isQuorum(roundVotes::isLooking)) {
-            begin(now, "a quorum has voted in this round without reaching agreement");
-        } else {
-            announcements.repeatTo(voter -> roundVotes.backs(voter, preferred));
-        }
-    }
-
-    /** Reevaluates the votes after an oracle response or a change in the set of candidates. */
-    @Override
-    public void reconsider(Now now) {
-        roundVotes.lookingVotes().forEach((voter, vote) -> adoptIfBetter(now, vote, voter));
-        for (ReceivedVote received : settledVotes.all()) {
-            if (decision == null && !received.vote().leader().equals(self)) {
-                joinIfEstablished(now, received);
-            }
-        }
-        evaluate(now);
-        handleDeferredVotes(now);
     }
 
     @Override
@@ -230,279 +475,6 @@ public final class FastElectionAttempt implements ElectionAttempt {
         long passedOverNanos = election.passedOver().deadlineNanos(election.sinceNanos());
         long waitEndNanos = agreement.isReached() ? Long.MAX_VALUE : roundVotes.waitEndNanos();
         return decision != null ? repeatNanos : Math.min(repeatNanos, Math.min(waitEndNanos, passedOverNanos));
-    }
-
-    /** Called when this server becomes a candidate or stops being one. */
-    void candidacyChanged(Now now) {
-        if (preferred.leader().equals(self) && !candidates.isSelf()) {
-            abandon(now, "other servers cannot connect to this server as leader");
-        } else {
-            evaluate(now);
-        }
-    }
-
-    @Override
-    public void abandon(Now now, String reason) {
-        if (decision == null) {
-            out.trace(new TraceEvent.DecisionDropped(inRound(preferred), reason));
-        } else {
-            drop(decision, reason);
-        }
-        begin(now, reason);
-        handleDeferredVotes(now);
-    }
-
-    private void drop(Decision dropped, String reason) {
-        out.trace(new TraceEvent.DecisionDropped(dropped.vote().inRound(dropped.round()), reason));
-        agreement.end();
-        decision = null;
-    }
-
-    // --- votes from looking servers ------------------------------------------------------------------------------
-
-    private void handleLookingVote(Now now, ServerId from, ReceivedVote received) {
-        looksAgain(from);
-        if (ownVote.zxid().equals(Zxid.NONE) || received.vote().zxid().equals(Zxid.NONE)) {
-            if (roundVotes.contains(from) && !ownVote.zxid().equals(Zxid.NONE)) {
-                roundVotes.remove(from); // it has stopped voting since, because of a digest dispute
-                evaluate(now);
-            }
-            return; // a server with an untrusted history neither counts votes nor is counted (ELECTION-3.10)
-        }
-        if (mustDefer(from, received)) {
-            defer(now, from, received);
-            return;
-        }
-        long round = election.round();
-        if (received.round() >= round && received.vote().leader().equals(self)) {
-            // A stale vote of this server, cast before it joined a leader and truncated its log, claims entries that it
-            // no longer has (ELECTION-8.2).
-            boolean isAboveHistory = received.vote().isGreaterThan(ownVote);
-            if (isAboveHistory || !candidates.isSelf()) {
-                election.setRound(received.round());
-                String why = isAboveHistory
-                        ? " holds a stale vote for this server that is ahead of its current history"
-                        : " votes for this server, which currently cannot lead";
-                abandon(now, "server " + from + why);
-                return;
-            }
-        }
-        // A server that votes for nobody adopts the sender's round, even a lower one, like a freshly started server.
-        boolean isJoining = preferred.isAbstention() && candidates.beats(received.vote(), candidates.first());
-        if (received.round() < round && !isJoining) {
-            handleOldRoundVote(now, from, received);
-            return;
-        }
-        boolean isFirstWord = !roundVotes.contains(from);
-        if (received.round() != round) {
-            enterRound(received.round());
-            // Compare with this server's own vote, not with the vote it adopted in the old round (ELECTION-3.6).
-            Vote first = candidates.first();
-            Vote best = candidates.beats(received.vote(), first) ? received.vote() : first;
-            adopt(now, best, best.equals(first) ? VoteRule.NEW_ROUND : best.ruleOver(first), from);
-        } else {
-            adoptIfBetter(now, received.vote(), from);
-        }
-        candidates.traceIfPassedOver(received.vote(), preferred);
-        roundVotes.put(from, received);
-        if (received.round() == round) {
-            announcements.answer(from, received.vote(), isFirstWord);
-        }
-        dropAbandonedLeader();
-        evaluate(now);
-    }
-
-    /** Forgets the leader that {@code voter} has reported, and a decision that relied on its own leadership. */
-    private void looksAgain(ServerId voter) {
-        settledVotes.remove(voter);
-        if (decision != null
-                && decision.rule() == DecisionRule.LEADER_WORD
-                && decision.leader().equals(voter)) {
-            drop(decision, "that server is looking for a leader again");
-        }
-    }
-
-    /** Whether the vote would end a held agreement. Only the agreed candidate itself may do that (ELECTION-F11). */
-    private boolean mustDefer(ServerId from, ReceivedVote received) {
-        boolean isBetter = roundVotes.isOfThisRound(received) && candidates.beats(received.vote(), preferred);
-        return agreement.isHeld()
-                && !from.equals(preferred.leader())
-                && (isBetter || received.round() > election.round());
-    }
-
-    private void defer(Now now, ServerId from, ReceivedVote received) {
-        out.trace(new TraceEvent.VoteDeferred(from, received.vote().inRound(received.round()), preferred.leader()));
-        agreement.defer(from, received);
-        roundVotes.remove(from); // if this server is the candidate, it may have lost its quorum
-        evaluate(now);
-    }
-
-    /** Handles the deferred votes once the agreement has ended or its hold has expired. */
-    private void handleDeferredVotes(Now now) {
-        for (var due = agreement.nextDue(); due != null; due = agreement.nextDue()) {
-            if (due.getValue().isLooking()) {
-                handleLookingVote(now, due.getKey(), due.getValue());
-            } else {
-                handleSettledVote(now, due.getKey(), due.getValue());
-            }
-        }
-    }
-
-    private void handleOldRoundVote(Now now, ServerId from, ReceivedVote received) {
-        if (preferred.isAbstention()) {
-            roundVotes.put(from, received);
-            evaluate(now);
-        } else {
-            roundVotes.remove(from); // its vote in this round has been superseded
-            announcements.sendIfVoter(from);
-        }
-    }
-
-    /**
-     * Handles a voter's vote for nobody. The voter has withdrawn its candidacy, because its quorum port is unavailable or no quorum joined
-     * it, and knows no other candidate. It needs a candidate, and this server must stop voting for it.
-     */
-    private void handleAbstention(Now now, ServerId from, Notification n) {
-        if (n.state() != PeerState.LOOKING) {
-            return;
-        }
-        looksAgain(from);
-        if (!countsVotes()) {
-            return;
-        }
-        election.passedOver().heardOfNoCandidate();
-        roundVotes.noteUp(from);
-        roundVotes.remove(from);
-        if (n.round() > election.round() && preferred.leader().equals(from)) {
-            enterRound(n.round());
-            adopt(now, candidates.first(), VoteRule.NEW_ROUND, from);
-        } else {
-            announcements.answerNonVoter(now, from);
-        }
-        evaluate(now);
-    }
-
-    private void adoptIfBetter(Now now, Vote vote, ServerId because) {
-        if (candidates.beats(vote, preferred)) {
-            adopt(now, vote, vote.ruleOver(preferred), because);
-        }
-    }
-
-    private void enterRound(long round) {
-        election.setRound(round);
-        roundVotes.clear();
-        announcements.roundBegins();
-    }
-
-    private void adopt(Now now, Vote vote, VoteRule rule, ServerId because) {
-        out.trace(new TraceEvent.VoteChanged(inRound(preferred), inRound(vote), rule, because));
-        if (decision != null && decision.rule() != DecisionRule.LEADER_WORD) {
-            out.trace(new TraceEvent.DecisionDropped(inRound(preferred), "a better vote came"));
-            decision = null;
-        }
-        agreement.end();
-        preferred = vote;
-        roundVotes.proposalChanges();
-        announcements.announce(now, vote);
-    }
-
-    /**
-     * Whether this server may decide from the votes of the round. An observer joins only a server that reports LEADING (ELECTION-3.12),
-     * because votes do not show whether the winner will gather a quorum.
-     */
-    private boolean countsVotes() {
-        return verifier.isVoter(self) && !ownVote.zxid().equals(Zxid.NONE);
-    }
-
-    // --- votes from following or leading servers -----------------------------------------------------------------
-
-    private void handleSettledVote(Now now, ServerId from, ReceivedVote received) {
-        if (roundVotes.isOfThisRound(received)) {
-            roundVotes.put(from, received);
-        } else {
-            roundVotes.remove(from); // it has left this round since it voted
-        }
-        settledVotes.put(from, received);
-
-        if (from.equals(preferred.leader()) && received.state() == PeerState.FOLLOWING) {
-            agreement.end(); // the candidate has given up
-        }
-        if (received.vote().leader().equals(self)) {
-            evaluate(now); // this server leads only on an exact match of its vote and round (ELECTION-4.5)
-        } else if (decision == null || !decision.leader().equals(received.vote().leader())) {
-            if (agreement.isHeld() && settledVotes.needsThisServer(received)) {
-                defer(now, from, received); // that leader may be defeated, and this server is promised to another
-            } else {
-                joinIfEstablished(now, received);
-            }
-        }
-    }
-
-    private void joinIfEstablished(Now now, ReceivedVote received) {
-        Decision established = settledVotes.leaderNamedIn(received);
-        if (established != null) {
-            // Keep announcing this server's own vote and round. With the leader's new epoch, the vote would be one that
-            // no candidate cast (ELECTION-8.2).
-            agreement.end();
-            decide(now, established);
-        }
-    }
-
-    /**
-     * Revokes the decision for a leader that has lost its quorum. A server can report LEADING for up to {@code initLimit} while it waits
-     * for followers. If its former supporters are looking again and agree with this server on another candidate, they will not return.
-     */
-    private void dropAbandonedLeader() {
-        Decision decided = decision;
-        if (decided == null || decided.rule() != DecisionRule.LEADER_WORD || !countsVotes()) {
-            return;
-        }
-        boolean isReplaced = settledVotes.hasLostQuorum(decided.leader())
-                && verifier.isQuorum(voter -> roundVotes.isLooking(voter) && roundVotes.backs(voter, preferred));
-        if (isReplaced) {
-            drop(decided, "a quorum now votes for server " + preferred.leader());
-        }
-    }
-
-    // --- decision ------------------------------------------------------------------------------------------------
-
-    private void evaluate(Now now) {
-        if (decision != null || !countsVotes()) {
-            return;
-        }
-        if (preferred.isAbstention()) {
-            resumeCandidacyIfNeeded(now);
-        }
-        DecisionRule rule = roundVotes.outcome(now, preferred);
-        if (rule == null) {
-            agreement.end();
-            return;
-        }
-        boolean isSelf = preferred.leader().equals(self);
-        agreement.reached(now, isSelf);
-        if (!isSelf || roundVotes.isConfirmed(preferred) || agreement.isExpiredUnchallenged()) {
-            decide(now, new Decision(preferred, election.round(), rule));
-        }
-    }
-
-    /**
-     * Resumes this server's candidacy after it withdrew. Even if no quorum joined it recently, it votes for itself when a quorum is looking
-     * and no candidate has its whole history, because then no other server can lead.
-     */
-    private void resumeCandidacyIfNeeded(Now now) {
-        boolean isLast = election.canBeFollowed() && verifier.isQuorum(roundVotes::isLooking);
-        if (!ownVote.isAbstention() && (candidates.isSelf() || isLast)) {
-            election.passedOver().readmit(self);
-            adopt(now, ownVote, ownVote.ruleOver(preferred), self);
-        }
-    }
-
-    private void decide(Now now, Decision decided) {
-        decision = decided;
-        PeerState joining = election.membership().isObserver() ? PeerState.OBSERVING : PeerState.FOLLOWING;
-        PeerState as = decided.leader().equals(self) ? PeerState.LEADING : joining;
-        out.trace(new TraceEvent.LeaderDecided(
-                decided.vote().inRound(decided.round()), as, decided.rule(), now.millisSince(election.sinceNanos())));
     }
 
     @Override
@@ -528,7 +500,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     @Override
     public ServerId candidate() {
-        return preferred.leader();
+        return vote().leader();
     }
 
     @Override

@@ -134,6 +134,9 @@ public final class FastLeaderElection implements Election {
     }
 
     void send(ServerId to, PeerState state, Vote vote, long inRound) {
+        if (state != PeerState.LOOKING) {
+            ElectionInvariants.checkReport(self, state, vote);
+        }
         out.emit(new Effect.SendNotification(to, notification(state, vote, inRound)));
     }
 

@@ -5,6 +5,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.port.TraceEvent.DecisionRule;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.wire.ServerId;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +44,10 @@ final class RoundVotes {
     /** Discards the vote of a server whose latest notification does not belong to this round. */
     void remove(ServerId from) {
         heard.remove(from);
+    }
+
+    Map<ServerId, ReceivedVote> byVoter() {
+        return Collections.unmodifiableMap(heard);
     }
 
     boolean contains(ServerId from) {

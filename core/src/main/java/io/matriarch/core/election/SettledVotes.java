@@ -4,6 +4,7 @@ import io.matriarch.core.port.TraceEvent.DecisionRule;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +39,10 @@ final class SettledVotes {
     @Nullable
     ReceivedVote get(ServerId from) {
         return votes.get(from);
+    }
+
+    Map<ServerId, ReceivedVote> byVoter() {
+        return Collections.unmodifiableMap(votes);
     }
 
     List<ReceivedVote> all() {

@@ -57,6 +57,29 @@ class ElectionStateTest {
     }
 
     @Test
+    void election8_2_anAbstainingServerDoesNotAdoptAVoteForItsFormerHistory() {
+        ElectionFixture two = new ElectionFixture(2, 3);
+        two.election.quorumPortChecked(two.now(), "in use");
+        two.looking(ElectionFixture.vote(2, 9, 1)).leads(3, ElectionFixture.vote(3, 9, 1), 1);
+        two.election.quorumPortChecked(two.now(), null);
+
+        two.forget().looks(1, ElectionFixture.vote(2, 10, 1), 0);
+
+        assertThat(two.saidTo(1)).isEmpty();
+    }
+
+    @Test
+    void aQuorumIsLostAsSoonAsItsVoterFollowsAnotherServer() {
+        Vote own = ElectionFixture.vote(2, 9, 1);
+        ElectionFixture two = new ElectionFixture(2, 3).looking(own).looks(1, own, 1);
+        assertThat(two.attempt.isLikelyToLead()).isTrue();
+
+        two.follows(1, ElectionFixture.vote(3, 9, 1), 1);
+
+        assertThat(two.attempt.isLikelyToLead()).isFalse();
+    }
+
+    @Test
     void aServerThatResumesItsCandidacyNoLongerExcludesItself() {
         ElectionFixture three = new ElectionFixture(3, 3);
         three.election.reachability().wasNotJoined(three.now(), 4_000);

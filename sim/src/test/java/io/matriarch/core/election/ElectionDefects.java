@@ -45,12 +45,12 @@ public final class ElectionDefects {
         }
     }
 
-    /** In ElectionAttempt.heardSettled: the first such word of each server is only noted. */
+    /** In FastElectionAttempt.recordSettledVote: the first such word of each server is only noted. */
     public static final class PassedOverOnce {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean begin(
-                @Advice.Argument(1) ServerId from,
-                @Advice.Argument(2) ReceivedVote word,
+                @Advice.Argument(0) ServerId from,
+                @Advice.Argument(1) ReceivedVote word,
                 @Advice.FieldValue("election") FastLeaderElection election,
                 @Advice.FieldValue("roundVotes") RoundVotes heard,
                 @Advice.FieldValue("settledVotes") SettledVotes settledVotes) {
@@ -61,14 +61,28 @@ public final class ElectionDefects {
             }
             return isFirst;
         }
+
+        @Advice.OnMethodExit
+        static void end(@Advice.Enter boolean isSkipped, @Advice.Return(readOnly = false) RecordedInput input) {
+            if (isSkipped) {
+                input = RecordedInput.FACTS;
+            }
+        }
     }
 
-    /** In ElectionAttempt.heardLooking: who has no vote, to its own knowledge, hears no votes. */
+    /** In FastElectionAttempt.recordLookingVote: who has no vote, to its own knowledge, hears no votes. */
     public static final class OnlyVotersVote {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean begin(
                 @Advice.FieldValue("verifier") QuorumVerifier verifier, @Advice.FieldValue("self") ServerId self) {
             return !verifier.isVoter(self);
+        }
+
+        @Advice.OnMethodExit
+        static void end(@Advice.Enter boolean isSkipped, @Advice.Return(readOnly = false) RecordedInput input) {
+            if (isSkipped) {
+                input = RecordedInput.FACTS;
+            }
         }
     }
 

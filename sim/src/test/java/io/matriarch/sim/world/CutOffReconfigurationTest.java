@@ -71,7 +71,7 @@ class CutOffReconfigurationTest {
     @Test
     void withoutTheVotesOfThoseThatKnowOfNoneNobodyLeads() {
         Defect defect =
-                Defect.changes("election.FastElectionAttempt.handleLookingVote", ElectionDefects.OnlyVotersVote.class);
+                Defect.changes("election.FastElectionAttempt.recordLookingVote", ElectionDefects.OnlyVotersVote.class);
         MembershipPattern change = new MembershipPattern("pp...", "ooppp");
         assertThatThrownBy(() -> defect.during(
                         () -> restart(1, change, WorldParts.CORRECT, new TreeMap<>(), change::isMemberBefore)))
