@@ -3,6 +3,7 @@ package io.matriarch.core.peer;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.database.ReplicationMemory;
 import io.matriarch.core.election.Election;
+import io.matriarch.core.election.ElectionInvariants;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
@@ -300,14 +301,7 @@ public final class Peer {
 
     /** Checks the invariants on epochs and the log that are cheap enough for every step (ZAB-18.12, ELECTION-8.9). */
     private void checkInvariants() {
-        if (epochs.current() > epochs.accepted()) {
-            throw new IllegalStateException(
-                    "currentEpoch " + epochs.current() + " is above acceptedEpoch " + epochs.accepted());
-        }
-        if (history.lastLogged().epoch() > epochs.accepted()) {
-            throw new IllegalStateException(
-                    "logged " + history.lastLogged() + ", but acceptedEpoch is only " + epochs.accepted());
-        }
+        ElectionInvariants.checkEpochs(epochs.accepted(), epochs.current(), history.lastLogged());
         if (history.lastCommitted().isAfter(history.lastLogged())) {
             throw new IllegalStateException(
                     "committed " + history.lastCommitted() + ", but the log ends at " + history.lastLogged());
@@ -351,7 +345,11 @@ public final class Peer {
             if (!event.from().equals(zab.self())) {
                 integrity.heard(event.from(), event.notification());
                 roles.reconsiderVote();
+                long before = zab.membership().committed().version();
                 role().notified(zab.now(), event.from(), event.notification());
+                long after = zab.membership().committed().version();
+                ElectionInvariants.checkConfiguration(
+                        before, after, role().state(), zab.configurations().mayChange());
                 if (!(role() instanceof Looking) && !integrity.ignores(event.from())) {
                     integrity.dispute().heardInRole(event.from(), event.notification());
                 }
