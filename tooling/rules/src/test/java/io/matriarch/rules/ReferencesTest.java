@@ -93,12 +93,22 @@ class ReferencesTest {
 
     @Test
     void everyPackageAndClassOnTheArchitecturePage_exists() {
+        assertNamesExist("docs/architecture.md");
+    }
+
+    @Test
+    void everyClassThatZooKeepersCodeIsMappedTo_exists() {
+        assertNamesExist("docs/protocol/README.md", "zoo.cfg", "org.apache.zookeeper.server");
+    }
+
+    private static void assertNamesExist(String page, String... foreign) {
         List<String> classes =
                 MainClasses.ALL.stream().map(type -> "." + type.getName() + ".").toList();
         List<String> names = QUALIFIED_NAME
-                .matcher(text(Repository.root().resolve("docs/architecture.md")))
+                .matcher(text(Repository.root().resolve(page)))
                 .results()
                 .map(match -> match.group(1))
+                .filter(name -> !List.of(foreign).contains(name))
                 .toList();
         assertThat(names).isNotEmpty().allMatch(name -> classes.stream()
                 .anyMatch(type -> type.contains("." + name + ".")));
