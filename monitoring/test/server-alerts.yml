@@ -272,6 +272,20 @@ tests:
           - {labels: '{alertname="ZooKeeperDamagedFiles",severity="warning",job="zk",instance="a"}', value: 1}
       - {expr: *firing, eval_time: 70m, exp_samples: []}
 
+  - name: data files are removed
+    interval: 1m
+    input_series:
+      - {series: 'up{job="zk",instance="a"}', values: 1x70}
+      - {series: 'znode_count{job="zk",instance="a"}', values: 5x70}
+      - {series: 'matriarch_data_file_losses{job="zk",instance="a"}', values: 0x9 1x60}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 29m
+        exp_samples:
+          - {labels: '{alertname="ZooKeeperDataFilesRemoved",severity="warning",job="zk",instance="a"}', value: 1}
+      - {expr: *firing, eval_time: 70m, exp_samples: []}
+
   - name: a restart is at risk
     interval: 1m
     input_series:

@@ -204,6 +204,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has damaged snapshots or logs; check its disk; see docs/disaster-recovery.md"
 
+      - alert: ZooKeeperDataFilesRemoved
+        expr: increase(matriarch_data_file_losses[30m]) > 0 or matriarch_data_files_missing > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Another program removed or replaced data files of {{ $labels.instance }}; see docs/storage-faults.md"
+
       - alert: ZooKeeperRestartAtRisk
         expr: matriarch_scrub_restart_at_risk > 0
         for: 15m

@@ -15,7 +15,7 @@ final class CommandGroups {
             new Group("Run and operate servers", List.of("server", "ensemble", "explain", "console")),
             new Group("Read and write znodes", List.of("shell", "history")),
             new Group("Elect a leader for a service", List.of("elect", "sidecar", "leader", "witness")),
-            new Group("Back up and recover", List.of("backup", "restore", "recover")),
+            new Group("Back up and recover", List.of("backup", "restore", "recover", "set-aside")),
             new Group("Inspect and clean up data files", List.of("log", "snapshot", "purge")),
             new Group("Test and benchmark", List.of("simulate", "bench", "soak")),
             new Group("Other", List.of("build", "help", "version")));

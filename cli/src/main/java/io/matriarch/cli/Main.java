@@ -15,6 +15,7 @@ import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.recover.RecoverCommand;
+import io.matriarch.cli.recover.SetAsideCommand;
 import io.matriarch.cli.restore.RestoreCommand;
 import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.cli.sidecar.SidecarCommand;
@@ -68,6 +69,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BackupCommand.class,
             RestoreCommand.class,
             RecoverCommand.class,
+            SetAsideCommand.class,
             HistoryCommand.class,
             PurgeCommand.class,
             AdoptCommand.class,

@@ -4,6 +4,7 @@ import io.matriarch.server.internal.Internal;
 import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.StorageException;
 import io.matriarch.storage.TolerantFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
@@ -81,6 +82,21 @@ public final class DirectoryLocks implements AutoCloseable {
         DirectoryLocks locks = new DirectoryLocks(new TolerantFileSystem(new RealFileSystem(), LOG::warn));
         locks.lockAll(dataDir, dataLogDir);
         return locks;
+    }
+
+    /** Takes the locks again, because their files may have been removed with the data. */
+    void renew(Path dataDir, Path dataLogDir) {
+        close();
+        held.clear();
+        locked.clear();
+        try {
+            Path busy = lockAll(dataDir, dataLogDir);
+            if (busy != null) {
+                throw new StorageException("the files in " + busy + " were replaced, and another server now uses it");
+            }
+        } catch (ServerStartException e) {
+            throw new StorageException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Takes all locks or none. Returns the directory that another server has locked, or null on success. */

@@ -8,6 +8,7 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.BuildInfo;
+import io.matriarch.server.internal.disk.FileLossHandler;
 import io.matriarch.server.internal.disk.NoFsyncFileSystem;
 import io.matriarch.server.internal.disk.ParallelLoader;
 import io.matriarch.server.internal.disk.SlowFsyncReporter;
@@ -148,6 +149,7 @@ public final class MatriarchServer implements AutoCloseable {
             times.publish(host.metrics().registry());
             certificates.begin(host);
             MatriarchServer server = new MatriarchServer(config, host, traces, ports);
+            server.guardFiles(lane, files, locks);
             server.begin(loader.recovered(), members);
             server.printBanner(
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began),
@@ -158,6 +160,17 @@ public final class MatriarchServer implements AutoCloseable {
             audit.started(false);
             ports.close();
             throw e;
+        }
+    }
+
+    private void guardFiles(StorageLane lane, FileSystem files, DirectoryLocks locks) {
+        Runnable renewLocks = () -> locks.renew(config.dataDir(), config.dataLogDir());
+        try {
+            lane.guardFiles(new FileLossHandler(files, config, renewLocks, host.metrics().disk()));
+        } catch (StorageException e) {
+            lane.close();
+            abortStart();
+            throw new ServerStartException(String.valueOf(e.getMessage()), StopReason.EXIT_STORAGE, e);
         }
     }
 

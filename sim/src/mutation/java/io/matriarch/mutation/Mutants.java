@@ -33,7 +33,7 @@ final class Mutants {
     private static final Pattern TARGETS = Pattern.compile("io/matriarch/(core/(election|zab|peer|request)/.*|storage/("
             + "ContiguityMarker|DurableMarks|EmptyDatabase|EnsembleIdFile|EpochFile|HistoryArchiver|LogHole|LogReader|LogRepair"
             + "|LogReplay|NewDataDirectory|PendingChange|RecordRemnant|Recovery|RepairSource|SingleByteCorruption|SnapshotReader"
-            + "|Truncation)(\\$.*)?)");
+            + "|CopyRotation|HistoryCopy|Truncation)(\\$.*)?)");
 
     private final ClassByteArraySource bytes = ClassloaderByteArraySource.fromContext();
     private final Mutater mutater = new GregorMutater(bytes, method -> true, Mutator.newDefaults());

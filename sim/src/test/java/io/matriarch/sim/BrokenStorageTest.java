@@ -16,6 +16,14 @@ import org.junit.jupiter.api.Test;
 @ReleaseTier
 class BrokenStorageTest {
     @Test
+    void aCopyOfDiscardedHistoryThatIsNotDurableIsCaught() {
+        DefectAssertions.in(Focus.LAGGARDS)
+                .by(Invariant.DISCARDED_HISTORY_COPIED)
+                .isCaught(new WorldParts(
+                        UnsyncedCopies::new, WorldParts.CORRECT.tuning(), WorldParts.CORRECT.storedReport()));
+    }
+
+    @Test
     void correctServersSurviveDamagedFilesAndForeignHistories() {
         SimulationOptions options = SimulationOptions.of(30, 1)
                 .withFaults(EnumSet.of(

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** A file system on which forcing a snapshot does nothing, but for that of the empty database, without which no server starts. */
 final class UnsyncedSnapshots extends ForwardingFileSystem {
-    private static final Pattern SNAPSHOT = Pattern.compile(".*/(incoming|snapshot)\\.(?!0\\.|0$).*");
+    private static final Pattern SNAPSHOT = Pattern.compile(".*/version-2/(incoming|snapshot)\\.(?!0\\.|0$).*");
 
     UnsyncedSnapshots(FileSystem correct) {
         super(correct);

@@ -47,9 +47,13 @@ final class AtomicFile {
 
     /** Replaces the content with {@code line}. Durable on return. */
     void replace(String line) throws IOException {
+        replace(content(line));
+    }
+
+    void replace(ByteBuffer content) throws IOException {
         try (FileSystem.WritableFile tmp = files.openForWriting(tmpPath())) {
             tmp.truncate(0);
-            tmp.write(0, content(line));
+            tmp.write(0, content);
             tmp.force();
         }
         files.rename(tmpPath(), path);

@@ -91,7 +91,7 @@ final class ContiguityMarker {
         }
     }
 
-    /** Records that the snapshot {@code zxid} replaced the history, so that no log exists. Durable on return. */
+    /** Records that the history ends at {@code zxid}, and that only the next log starts a contiguous range. Durable on return. */
     void installed(Zxid zxid) throws IOException {
         start = zxid;
         firstLog = Zxid.ZERO;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Defines the names and locations of the data files (DISK-1). Logs are {@code version-2/log.<hex zxid of the first record>} in the log
@@ -14,7 +15,7 @@ import java.util.OptionalLong;
  * <p>Matriarch's additional files have names that ZooKeeper ignores: {@code pending} ({@link PendingChange}), {@code contiguous} ({@link
  * ContiguityMarker}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}),
  * {@code standalone} ({@link StandaloneFile}), {@code admissions} ({@link AdmissionsFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
- * (a snapshot being written) and {@code aside.<old name>} ({@link PendingChange.Kind#ASIDE}).
+ * (a snapshot being written), {@code former.*} ({@link HistoryCopy}) and {@code aside.<old name>} ({@link PendingChange.Kind#ASIDE}).
  */
 final class DataDirLayout {
     static final String LOG_PREFIX = "log.";
@@ -71,6 +72,11 @@ final class DataDirLayout {
     /** Returns the directory of the transaction logs. */
     String logDirectory() {
         return logDirectory;
+    }
+
+    /** Returns the snapshot directory, and then the log directory if it is another one. */
+    List<String> directories() {
+        return Stream.of(snapshotDirectory, logDirectory).distinct().toList();
     }
 
     NumberedFile logStartingAt(Zxid first) {

@@ -1,8 +1,10 @@
 package io.matriarch.storage;
 
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +110,7 @@ final class DurableMarks {
         return isLoaded;
     }
 
-    /** Whether the history was last extended by a release that stores no standalone mark (ZAB-22). */
+    /** Whether the history was last extended by a release that stores no standalone mark (ZAB-20). */
     boolean isOfEarlierRelease() {
         return isOfEarlierRelease;
     }
@@ -209,6 +211,28 @@ final class DurableMarks {
             file = files.openForWriting(path);
             forgetAbove(new Zxid(Long.MAX_VALUE));
         }
+    }
+
+    /** Whether the path still leads to a file with the current high-water mark. */
+    boolean isInPlace() throws IOException {
+        if (file == null) {
+            return true;
+        }
+        try (FileSystem.ReadableFile found = files.openForReading(path)) {
+            return FileCopy.read(found, 0, CHECKED_BYTES)
+                    .equals(Bytes.wrap(encodeFirst().array()).slice(0, CHECKED_BYTES));
+        } catch (NoSuchFileException missing) {
+            return false;
+        }
+    }
+
+    /** Opens the path again and writes all facts. The log must be durable. The caller fsyncs the directory. */
+    void rewrite() throws IOException {
+        close();
+        if (!isKept || files.isReadOnlyOrShared(path)) {
+            files.delete(path);
+        }
+        openDamaged(currentEpoch);
     }
 
     void close() throws IOException {

@@ -37,6 +37,16 @@ public interface FileSystem {
     /** Returns the sorted names of the regular files in {@code directory}, or an empty list if it does not exist. */
     List<String> list(String directory) throws IOException;
 
+    /** Returns the sorted names of the subdirectories of {@code directory} that start with {@code prefix}. */
+    default List<String> listDirectories(String directory, String prefix) throws IOException {
+        throw new IOException("this file system cannot list the subdirectories of " + directory);
+    }
+
+    /** Whether there is a directory at {@code path}. By default, directories exist implicitly. */
+    default boolean isDirectory(String path) {
+        return true;
+    }
+
     /** Whether there is a file at {@code path}. */
     boolean exists(String path) throws IOException;
 
@@ -46,7 +56,7 @@ public interface FileSystem {
     /** Opens a file without truncating it. Creates the file if it does not exist. */
     WritableFile openForWriting(String path) throws IOException;
 
-    /** Renames {@code from} to {@code to} within one directory, replacing any existing file. */
+    /** Renames {@code from} to {@code to} within one directory or into a subdirectory, replacing any existing file. */
     void rename(String from, String to) throws IOException;
 
     /**
@@ -87,7 +97,7 @@ public interface FileSystem {
         return false;
     }
 
-    /** Deletes a file if it exists. */
+    /** Deletes a file or an empty directory if it exists. */
     void delete(String path) throws IOException;
 
     /** Fsyncs {@code directory}, which makes its current entries durable. */

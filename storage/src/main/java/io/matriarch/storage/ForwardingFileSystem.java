@@ -26,6 +26,16 @@ public class ForwardingFileSystem implements FileSystem {
     }
 
     @Override
+    public List<String> listDirectories(String directory, String prefix) throws IOException {
+        return files.listDirectories(directory, prefix);
+    }
+
+    @Override
+    public boolean isDirectory(String path) {
+        return files.isDirectory(path);
+    }
+
+    @Override
     public boolean exists(String path) throws IOException {
         return files.exists(path);
     }

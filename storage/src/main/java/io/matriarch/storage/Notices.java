@@ -8,6 +8,7 @@ final class Notices {
     private static final int MAX_NOTICES = 100;
 
     private final List<String> lines = new ArrayList<>();
+    private final List<String> routine = new ArrayList<>();
     private long dropped;
 
     void add(String line) {
@@ -16,6 +17,20 @@ final class Notices {
         } else {
             dropped++;
         }
+    }
+
+    /** Adds a line that needs no action from the operator. */
+    void addRoutine(String line) {
+        if (routine.size() <= MAX_NOTICES) {
+            routine.add(line);
+        }
+    }
+
+    /** Returns the routine lines and clears them. */
+    List<String> takeRoutine() {
+        List<String> all = List.copyOf(routine);
+        routine.clear();
+        return all;
     }
 
     /** Returns all lines and clears the list. */

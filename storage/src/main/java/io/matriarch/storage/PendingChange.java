@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * install 200000000     snapshot.200000000 becomes the base; delete all logs and all other snapshots
  * truncate 100000005    delete log records, logs and snapshots after this zxid
  * aside 0               rename logs and snapshots to "aside.*", which leaves no history (DISK-R4)
- * discard 0             delete the history and the files that describe it, and allow a new database (ZAB-23)
+ * discard 0             delete the history and the files that describe it, and allow a new database (ZAB-20)
  * </pre>
  */
 final class PendingChange {
@@ -197,10 +197,10 @@ final class PendingChange {
 
     private void setAside() throws IOException {
         for (NumberedFile snapshot : layout.snapshots()) {
-            files.rename(snapshot.path(), asidePath(snapshot));
+            FileCopy.moveAside(files, snapshot.path());
         }
         for (NumberedFile log : layout.logs()) {
-            files.rename(log.path(), asidePath(log));
+            FileCopy.moveAside(files, log.path());
         }
     }
 
@@ -222,10 +222,6 @@ final class PendingChange {
             files.delete(layout.snapshotDirectory() + "/" + name + DataDirLayout.TMP_SUFFIX);
         }
         layout.createInitializeMarker();
-    }
-
-    private static String asidePath(NumberedFile file) {
-        return file.directory() + "/" + DataDirLayout.ASIDE_PREFIX + file.name();
     }
 
     private static @Nullable Kind kindNamed(String word) {

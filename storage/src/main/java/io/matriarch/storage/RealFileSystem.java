@@ -86,6 +86,21 @@ public final class RealFileSystem implements FileSystem {
     }
 
     @Override
+    public List<String> listDirectories(String directory, String prefix) throws IOException {
+        try (Stream<Path> entries = Files.list(platform.getPath(directory))) {
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.startsWith(prefix) && isDirectory(directory + "/" + name))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Override
+    public boolean isDirectory(String path) {
+        return Files.isDirectory(platform.getPath(path));
+    }
+
+    @Override
     public boolean exists(String path) {
         return Files.isRegularFile(platform.getPath(path));
     }

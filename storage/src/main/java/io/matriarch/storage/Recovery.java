@@ -90,6 +90,7 @@ final class Recovery {
      */
     Position run() throws IOException {
         layout.prepare(notices);
+        HistorySetAside.requireNotInterrupted(files, layout);
         pending.finishLeftover();
         for (String unfinished : layout.incomings()) {
             files.delete(unfinished);

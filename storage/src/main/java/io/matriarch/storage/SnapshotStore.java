@@ -6,9 +6,12 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** Manages the snapshots being written. Each is written to a temporary file, then fsynced and renamed (DISK-R11). */
 final class SnapshotStore {
@@ -16,6 +19,7 @@ final class SnapshotStore {
     private final DataDirLayout layout;
     private final StorageOptions options;
     private final Map<Long, SnapshotWriter> writers = new LinkedHashMap<>();
+    private final Set<Long> displaced = new HashSet<>();
 
     SnapshotStore(FileSystem files, DataDirLayout layout, StorageOptions options) {
         this.files = files;
@@ -37,18 +41,14 @@ final class SnapshotStore {
     }
 
     /**
-     * Fsyncs a written snapshot and renames it durably. Returns false if the snapshot was abandoned.
+     * Fsyncs a written snapshot and renames it durably. The snapshot must be {@linkplain #isInPlace in place}.
      *
      * @throws StorageException if the snapshot is incomplete
      */
-    boolean finish(long id, Zxid zxid) throws IOException {
-        SnapshotWriter writer = writers.remove(id);
-        if (writer == null) {
-            return false;
-        }
+    void finish(long id, Zxid zxid) throws IOException {
+        SnapshotWriter writer = Objects.requireNonNull(writers.remove(id));
         complete(writer, id);
         renameToFinal(writer.path(), zxid);
-        return true;
     }
 
     /**
@@ -88,6 +88,18 @@ final class SnapshotStore {
     void renameToFinal(String incomingPath, Zxid zxid) throws IOException {
         files.rename(incomingPath, layout.snapshotAt(zxid).path());
         files.forceDirectory(layout.snapshotDirectory());
+    }
+
+    /** Whether a snapshot is being written, and its temporary file is still there. */
+    boolean isInPlace(long id) throws IOException {
+        SnapshotWriter writer = writers.get(id);
+        return writer != null && !displaced.contains(id) && files.exists(writer.path());
+    }
+
+    /** Notes that the directory may have been replaced, so that a temporary file may be an incomplete copy. */
+    void markDisplaced() {
+        displaced.clear();
+        displaced.addAll(writers.keySet());
     }
 
     /** Discards an unfinished snapshot and deletes its temporary file. */

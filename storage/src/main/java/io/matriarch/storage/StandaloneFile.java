@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * The file {@code standalone}, which shows that no quorum is known to have the end of this history (ZAB-22).
+ * The file {@code standalone}, which shows that no quorum is known to have the end of this history (ZAB-20).
  *
  * <pre>
  * 3 100000005 7958ed55            hexadecimal: the last epoch in which the server ran alone; the last shared zxid; a CRC-32

@@ -4,9 +4,13 @@ import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.RecoverySink;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
+import io.matriarch.storage.HistoryArchiver.Conflict;
 import io.matriarch.storage.LogReplay.Cut;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.LogFormat;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * all later operations are rejected. The process must restart and recover from disk.
  */
 public final class StorageLane {
-    private final FileSystem files;
+    private final StateFiles files;
     private final StorageOptions options;
     private final DataDirLayout layout;
     private final TransactionLog log;
@@ -32,11 +36,16 @@ public final class StorageLane {
     private final LogIndex index = new LogIndex();
     private final LogReads reads;
     private final DurableMarks marks;
+    private final HistoryArchiver archiver;
     private final Notices notices = new Notices();
 
     private final EpochFile acceptedEpoch;
     private final EpochFile currentEpoch;
     private Zxid lastLogged = Zxid.NONE;
+
+    /** The snapshot that a restart would load; NONE if there is no history. */
+    private Zxid base = Zxid.NONE;
+
     private long performed;
     private @Nullable String failure;
 
@@ -45,15 +54,22 @@ public final class StorageLane {
 
     private @Nullable ConfigurationFiles configuration;
 
-    private StorageLane(FileSystem files, StorageOptions options) {
-        this.files = files;
+    /** Null unless the host has called {@link #guardFiles}. */
+    private FileLoss.@Nullable Handler lossHandler;
+
+    /** Null while there is no intact history to guard. */
+    private @Nullable FileGuard guard;
+
+    private StorageLane(FileSystem disk, StorageOptions options) {
+        this.files = new StateFiles(disk, options.dataDir() + DataDirLayout.VERSION_DIRECTORY);
         this.options = options;
         this.layout = new DataDirLayout(files, options);
         this.contiguity = new ContiguityMarker(files, layout);
-        this.log = new TransactionLog(files, layout, options, index, contiguity::beforeLogCreated);
+        this.log = new TransactionLog(files, layout, options, index, new LogListener());
         this.marks = new DurableMarks(files, layout, options.fsyncsLog());
         this.reads = new LogReads(files, layout, contiguity, marks, index);
         this.snapshots = new SnapshotStore(files, layout, options);
+        this.archiver = new HistoryArchiver(files, layout, options.copyLimitBytes(), notices);
         this.acceptedEpoch = new EpochFile(files, layout, EpochFile.ACCEPTED);
         this.currentEpoch = new EpochFile(files, layout, EpochFile.CURRENT);
     }
@@ -74,6 +90,22 @@ public final class StorageLane {
         configuration = configurationFiles;
     }
 
+    /** Starts to guard the files that a restart needs (DISK-15). The host then calls {@link #checkFiles} regularly and before it stops. */
+    public void guardFiles(FileLoss.Handler handler) {
+        lossHandler = handler;
+        onDisk("opening the files in " + options.dataDir(), this::startGuard);
+    }
+
+    /** Rewrites any needed file that another program has removed or replaced. */
+    public void checkFiles() {
+        onDisk("checking the data files", this::repairFiles);
+    }
+
+    /** Whether a needed file could not be rewritten. This lasts until a new snapshot includes all of its transactions. */
+    public boolean needsSnapshot() {
+        return guard != null && !guard.needed().lost().isEmpty();
+    }
+
     public StorageOptions options() {
         return options;
     }
@@ -88,6 +120,11 @@ public final class StorageLane {
         return notices.take();
     }
 
+    /** Returns and clears the pending lines that need no action, such as those about routine copies. */
+    public List<String> takeRoutineNotices() {
+        return notices.takeRoutine();
+    }
+
     /** Returns the zxid of the last appended or recovered record, or else of the snapshot; NONE if there is no history. */
     public Zxid lastLogged() {
         return lastLogged;
@@ -95,6 +132,9 @@ public final class StorageLane {
 
     /** Performs the next effect. An append is only buffered. Any other effect is durable on return, along with all earlier effects. */
     public void perform(Effect.StorageEffect effect) {
+        if (!(effect instanceof Effect.Append) || log.isRolled()) {
+            checkDirectories();
+        }
         if (effect instanceof Effect.Append append) {
             onDisk("appending to the log", () -> append(append));
         } else if (effect instanceof Effect.StoreAcceptedEpoch store) {
@@ -120,16 +160,18 @@ public final class StorageLane {
                 new StandaloneFile(files, layout).write(store.mark());
             });
         } else if (effect instanceof Effect.DiscardHistory discard) {
-            onDisk("discarding the unused database", () -> discard(discard.keepsCopy()));
+            changeHistory("discarding the unused database", () -> discard(discard.hadZnodes()));
         } else if (effect instanceof Effect.StoreKeeperMembers store) {
             onDisk("storing the Keeper members", () -> {
                 log.force();
                 new KeeperMembersFile(files, layout).write(store.members());
             });
+        } else if (effect instanceof Effect.Truncate truncate && !lastLogged.isAfter(truncate.to())) {
+            onDisk("rolling the log", log::roll);
         } else if (effect instanceof Effect.Truncate truncate) {
-            onDisk("truncating the log to " + truncate.to(), () -> truncate(truncate.to()));
+            changeHistory("truncating the log to " + truncate.to(), () -> truncate(truncate.to()));
         } else if (effect instanceof Effect.InstallSnapshot install) {
-            onDisk("installing the snapshot at " + install.zxid(), () -> install(install));
+            changeHistory("installing the snapshot at " + install.zxid(), () -> install(install));
         } else if (effect instanceof Effect.StoreConfiguration store) {
             onDisk("storing the configuration", () -> storeConfiguration(store));
         } else if (effect instanceof Effect.RollLog) {
@@ -151,18 +193,15 @@ public final class StorageLane {
 
     /** Writes a snapshot piece to a temporary file. Ignores the piece if the caller abandoned the snapshot or the history was replaced. */
     public void writeSnapshot(Effect.WriteSnapshot effect) {
+        if (effect.piece() instanceof SnapshotPiece.Tables) {
+            checkDirectories();
+        }
         onDisk("writing a snapshot", () -> snapshots.write(effect));
     }
 
     /** Makes a local snapshot durable under its final name, unless it was abandoned. */
     public void finishSnapshot(Effect.FinishSnapshot effect) {
-        onDisk("finishing the snapshot at " + effect.zxid(), () -> {
-            contiguity.beforeSnapshotRenamed(effect.zxid());
-            if (!snapshots.finish(effect.snapshotId(), effect.zxid())) {
-                notices.add("snapshot at " + effect.zxid()
-                        + " was abandoned: the history was replaced while it was being written");
-            }
-        });
+        onDisk("finishing the snapshot at " + effect.zxid(), () -> finish(effect.snapshotId(), effect.zxid()));
     }
 
     /**
@@ -173,17 +212,16 @@ public final class StorageLane {
      * directory with the new ID therefore never leads a former epoch, and the new history is never without the ID that protects it.
      *
      * @return the directories with the copy of the replaced history; null if that history is the unused result of an earlier recovery.
-     *     Copies of it would displace the copy that the earlier recovery made.
      */
     public @Nullable String installRecovered(long snapshotId, EnsembleId id) {
         AtomicReference<@Nullable String> copy = new AtomicReference<>();
         long epoch = id.recoveryEpoch();
-        onDisk("installing the recovered database", () -> {
+        changeHistory("installing the recovered database", () -> {
             log.roll();
             String incoming = snapshots.finishVerified(snapshotId, Zxid.ofRestored(epoch));
             EnsembleIdFile idFile = new EnsembleIdFile(files, layout);
             if (!lastLogged.isOfRestored() || idFile.read(notices).recoveryEpoch() < lastLogged.epoch()) {
-                copy.set(new HistoryArchiver(files, layout, notices).keepBeforeRecovery(lastLogged));
+                copy.set(keepConflicting(Conflict.RECOVERY));
             }
             acceptedEpoch.write(epoch);
             idFile.write(id);
@@ -231,7 +269,7 @@ public final class StorageLane {
 
     /** Recovers again from disk, after everything performed so far. */
     public void reload(RecoverySink sink) {
-        onDisk("reading " + options.dataDir() + " again", () -> {
+        changeHistory("reading " + options.dataDir() + " again", () -> {
             log.roll();
             snapshots.abandonAll();
             recover(sink);
@@ -240,6 +278,7 @@ public final class StorageLane {
 
     /** Closes all files. Data that was not fsynced may be lost. */
     public void close() {
+        stopGuard();
         try {
             log.close();
             reads.close();
@@ -256,6 +295,7 @@ public final class StorageLane {
         Recovery.Position position = recovery.run();
         repair = recovery.repair();
         lastLogged = position.lastLogged();
+        base = position.base();
         if (position.isTrusted()) {
             contiguity.recovered(position.base());
         }
@@ -282,6 +322,26 @@ public final class StorageLane {
         lastLogged = zxid;
     }
 
+    private void finish(long snapshotId, Zxid zxid) throws IOException {
+        repairFiles();
+        if (!snapshots.isInPlace(snapshotId)) {
+            snapshots.abandon(snapshotId);
+            notices.add("snapshot at " + zxid + " was abandoned: the history was replaced while it was being written");
+            return;
+        }
+        contiguity.beforeSnapshotRenamed(zxid);
+        if (guard != null) {
+            guard.needed().releaseSnapshotAt(zxid);
+        }
+        snapshots.finish(snapshotId, zxid);
+        if (!base.isAfter(zxid)) {
+            base = zxid;
+            if (guard != null) {
+                guard.needed().advanceTo(zxid, log.openFile());
+            }
+        }
+    }
+
     private void storeEpoch(EpochFile file, long epoch) throws IOException {
         log.force();
         marks.advance(lastLogged); // so that a mark of the new epoch includes every record of the old ones
@@ -298,44 +358,50 @@ public final class StorageLane {
 
     private void truncate(Zxid to) throws IOException {
         log.roll();
-        if (!lastLogged.isAfter(to)) {
-            return;
-        }
         snapshots.abandonAll();
-        lastLogged = new Truncation(files, layout, marks, index, notices).cutTo(to, lastLogged) ? to : Zxid.NONE;
+        base = new Truncation(files, layout, marks, index, archiver, notices).cutTo(to, lastLogged);
+        lastLogged = base.equals(Zxid.NONE) ? Zxid.NONE : to;
         contiguity.truncated(to);
         index.forgetAbove(lastLogged);
     }
 
-    private void discard(boolean keepsCopy) throws IOException {
+    private void discard(boolean hadZnodes) throws IOException {
         log.roll();
         snapshots.abandonAll();
-        if (keepsCopy) {
-            new HistoryArchiver(files, layout, notices).keepUnused(lastLogged);
+        if (hadZnodes) {
+            keepConflicting(Conflict.LEADER);
+        } else {
+            archiver.keepSuperseded(base, lastLogged, Zxid.NONE);
         }
         marks.close();
         PendingChange pending = new PendingChange(files, layout);
         pending.begin(PendingChange.Kind.DISCARD, Zxid.ZERO);
         pending.finish();
         lastLogged = Zxid.NONE;
+        base = Zxid.NONE;
     }
 
     private void install(Effect.InstallSnapshot effect) throws IOException {
         log.roll();
         String incoming = snapshots.finishVerified(effect.snapshotId(), effect.zxid());
         snapshots.abandonAll();
-        HistoryArchiver former = new HistoryArchiver(files, layout, notices);
         if (effect.zxid().isOfRestored()) {
-            former.keepReplaced(lastLogged);
-        } else if (repair != null || effect.keepsCopy()) {
-            former.keepSuspect();
+            keepConflicting(Conflict.RESTORE);
+        } else if (repair != null || effect.isConflicting()) {
+            keepConflicting(Conflict.SUSPECT);
+        } else if (marks.verified().isAfter(effect.zxid()) || base.isAfter(effect.zxid())) {
+            keepConflicting(Conflict.LEADER); // the snapshot ends before a committed transaction
         } else {
-            former.saveIfMayBeCommitted(effect.zxid(), lastLogged, marks.verified(), index);
+            archiver.keepSuperseded(base, lastLogged, effect.zxid());
         }
         if (repair != null) {
             repair.discard();
         }
         replaceHistory(incoming, effect.zxid());
+    }
+
+    private String keepConflicting(Conflict why) throws IOException {
+        return archiver.keepConflicting(why, base, Zxid.NONE, repair == null ? lastLogged : marks.highWater());
     }
 
     private void replaceHistory(String incoming, Zxid zxid) throws IOException {
@@ -348,6 +414,71 @@ public final class StorageLane {
         contiguity.installed(zxid);
         index.forgetAbove(Zxid.NONE);
         lastLogged = zxid;
+        base = zxid;
+    }
+
+    /** Runs work that reads or removes the files of the history. They must be complete before it, and closed during it. */
+    private void changeHistory(String what, DiskWork work) {
+        onDisk(what, () -> {
+            repairFiles();
+            stopGuard();
+            work.run();
+            startGuard();
+        });
+    }
+
+    private void startGuard() throws IOException {
+        if (lossHandler != null && !lastLogged.equals(Zxid.NONE)) {
+            guard = new FileGuard(files, layout, marks, lossHandler);
+            guard.needed().hold(base, lastLogged, log);
+            files.load();
+        }
+    }
+
+    private void stopGuard() {
+        if (guard != null) {
+            guard.needed().release();
+            guard = null;
+        }
+    }
+
+    private void checkDirectories() {
+        if (guard != null && !guard.hasDirectories()) {
+            checkFiles();
+        }
+    }
+
+    private void repairFiles() throws IOException {
+        FileGuard current = guard;
+        List<String> changed = current == null ? List.of() : current.findChanges();
+        if (current != null && !changed.isEmpty()) {
+            log.roll();
+            snapshots.markDisplaced();
+            current.repair(changed);
+            // Older logs may be gone or foreign too, so no learner is synchronized from them.
+            contiguity.installed(lastLogged);
+        }
+    }
+
+    private final class LogListener implements TransactionLog.Listener {
+        @Override
+        public void beforeCreate(Zxid first) throws IOException {
+            contiguity.beforeLogCreated(first);
+        }
+
+        @Override
+        public void created(NumberedFile file) throws IOException {
+            if (guard != null) {
+                guard.needed().addLog(file, file.zxid(), LogFormat.HEADER_BYTES);
+            }
+        }
+
+        @Override
+        public void written(Zxid last, long end) {
+            if (guard != null) {
+                guard.needed().extendLog(last, end);
+            }
+        }
     }
 
     private void onDisk(String what, DiskWork work) {

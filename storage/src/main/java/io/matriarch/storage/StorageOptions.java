@@ -7,10 +7,14 @@ public final class StorageOptions {
     /** The default preallocation size of a log file: 64 MiB. */
     public static final long DEFAULT_PRE_ALLOC_BYTES = 64L << 20;
 
+    /** The default of {@link #copyLimitBytes()}: 4 GiB. */
+    public static final long DEFAULT_COPY_LIMIT_BYTES = 4L << 30;
+
     private String dataDir;
     private String logDir;
     private long preAllocBytes = DEFAULT_PRE_ALLOC_BYTES;
     private long maxLogFileBytes;
+    private long copyLimitBytes = DEFAULT_COPY_LIMIT_BYTES;
     private SnapshotCompression compression = SnapshotCompression.NONE;
     private boolean writesTrailers = true;
     private boolean createsDatabase = true;
@@ -48,6 +52,11 @@ public final class StorageOptions {
     /** Returns the size at which the log rolls to a new file ({@code txnLogSizeLimitInKb}, DISK-2.3). 0 or less means no limit. */
     public long maxLogFileBytes() {
         return maxLogFileBytes;
+    }
+
+    /** Returns the disk space for copies of discarded history (DISK-14). */
+    public long copyLimitBytes() {
+        return copyLimitBytes;
     }
 
     /** Returns the compression of new snapshots. Snapshots with any compression can be read. */
@@ -98,7 +107,7 @@ public final class StorageOptions {
         return repairsFromPeers;
     }
 
-    /** False if the directory shows no sign of an election, so that its data may come from a standalone server (ZAB-22). */
+    /** False if the directory shows no sign of an election, so that its data may come from a standalone server (ZAB-20). */
     public boolean hasVoted() {
         return hasVoted;
     }
@@ -121,6 +130,11 @@ public final class StorageOptions {
     /** Returns a copy with the given {@link #maxLogFileBytes()}. */
     public StorageOptions withMaxLogFileBytes(long bytes) {
         return with(options -> options.maxLogFileBytes = bytes);
+    }
+
+    /** Returns a copy with the given {@link #copyLimitBytes()}. */
+    public StorageOptions withCopyLimitBytes(long bytes) {
+        return with(options -> options.copyLimitBytes = bytes);
     }
 
     /** Returns a copy with the given {@link #compression()}. */
@@ -172,6 +186,7 @@ public final class StorageOptions {
         StorageOptions other = new StorageOptions(dataDir, logDir);
         other.preAllocBytes = preAllocBytes;
         other.maxLogFileBytes = maxLogFileBytes;
+        other.copyLimitBytes = copyLimitBytes;
         other.compression = compression;
         other.writesTrailers = writesTrailers;
         other.createsDatabase = createsDatabase;

@@ -46,11 +46,13 @@ final class TransactionLog {
     private final long preAllocBytes;
     private final long maxFileBytes;
     private final LogIndex index;
-    private final LogCreationListener creation;
+    private final Listener listener;
     private final JuteWriter buffer = new JuteWriter(64 << 10);
     private @Nullable Zxid firstBuffered;
+    private Zxid lastBuffered = Zxid.NONE;
 
     private FileSystem.@Nullable WritableFile file;
+    private @Nullable NumberedFile openFile;
     private long position;
     private long knownSize;
     /** The offset up to which disk blocks are known to be allocated. */
@@ -61,10 +63,14 @@ final class TransactionLog {
 
     private long unforcedBytes;
 
-    /** A callback that is invoked before a log file is created. */
-    @FunctionalInterface
-    interface LogCreationListener {
+    /** Follows the files that the log writes. */
+    interface Listener {
         void beforeCreate(Zxid first) throws IOException;
+
+        void created(NumberedFile file) throws IOException;
+
+        /** The open file now ends with the record {@code last}, before the offset {@code end}. */
+        void written(Zxid last, long end);
     }
 
     TransactionLog(
@@ -72,9 +78,9 @@ final class TransactionLog {
             DataDirLayout layout,
             StorageOptions options,
             LogIndex index,
-            LogCreationListener creation) {
+            Listener listener) {
         this.index = index;
-        this.creation = creation;
+        this.listener = listener;
         this.files = files;
         this.layout = layout;
         this.preAllocBytes = options.preAllocBytes();
@@ -85,9 +91,26 @@ final class TransactionLog {
     void continueAt(NumberedFile existing, long offset) throws IOException {
         FileSystem.WritableFile opened = files.openForWriting(existing.path());
         file = opened;
+        openFile = existing;
         position = offset;
         knownSize = opened.size();
         blocksEnd = offset;
+    }
+
+    /** Returns the file that receives appends; null if the next write starts a new one. */
+    @Nullable
+    NumberedFile openFile() {
+        return openFile;
+    }
+
+    /** Returns the offset after the last record that was written to the open file. */
+    long position() {
+        return position;
+    }
+
+    /** Whether the next record will be the first of a new file. */
+    boolean isRolled() {
+        return file == null && firstBuffered == null;
     }
 
     /** Adds a record to the current batch. */
@@ -95,6 +118,7 @@ final class TransactionLog {
         if (firstBuffered == null) {
             firstBuffered = entry.zxid();
         }
+        lastBuffered = entry.zxid();
         if (entry.payload().length() >= FLUSH_BYTES) {
             LogFormat.encodePrefix(buffer, entry.payload());
             flush(entry.payload());
@@ -132,6 +156,7 @@ final class TransactionLog {
     void close() throws IOException {
         FileSystem.WritableFile closing = file;
         file = null;
+        openFile = null;
         buffer.reset();
         firstBuffered = null;
         unforcedBytes = 0;
@@ -165,6 +190,7 @@ final class TransactionLog {
         }
         index.offer(first, position);
         position += length;
+        listener.written(lastBuffered, position);
         unforcedBytes += length;
         allocateBlocks(target, length);
         firstBuffered = null;
@@ -180,7 +206,7 @@ final class TransactionLog {
             throw new StorageException("log " + created.path()
                     + " already exists but is not part of the recovered history; move it away and restart the server");
         }
-        creation.beforeCreate(first);
+        listener.beforeCreate(first);
         FileSystem.WritableFile opened = files.openForWriting(created.path());
         file = opened;
         JuteWriter header = new JuteWriter(LogFormat.HEADER_BYTES);
@@ -191,6 +217,8 @@ final class TransactionLog {
         preallocate(opened, LogFormat.HEADER_BYTES);
         opened.write(0, ByteBuffer.wrap(header.array(), 0, LogFormat.HEADER_BYTES));
         position = LogFormat.HEADER_BYTES;
+        openFile = created;
+        listener.created(created);
         opened.force();
         files.forceDirectory(layout.logDirectory());
         return opened;

@@ -17,8 +17,10 @@ final class Truncation {
     private final Notices notices;
     private final DurableMarks marks;
     private final LogIndex index;
+    private final HistoryArchiver archiver;
 
-    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, LogIndex index, Notices notices) {
+    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, LogIndex index, HistoryArchiver archiver, Notices notices) {
+        this.archiver = archiver;
         this.index = index;
         this.marks = marks;
         this.files = files;
@@ -28,15 +30,15 @@ final class Truncation {
     }
 
     /**
-     * Removes everything after {@code to} from a history that ends at {@code last}. Durable on return. Returns false if there was no
-     * suitable snapshot and log, in which case all files were set aside.
+     * Removes everything after {@code to} from a history that ends at {@code last}. Durable on return. Returns the snapshot that
+     * the rest starts from, or {@link Zxid#NONE} if there was no suitable snapshot and log, in which case all files were set aside.
      */
-    boolean cutTo(Zxid to, Zxid last) throws IOException {
-        boolean isPossible = leadsTo(to);
+    Zxid cutTo(Zxid to, Zxid last) throws IOException {
+        Zxid base = baseFor(to);
+        boolean isPossible = !base.equals(Zxid.NONE);
         if (isPossible) {
-            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last, marks.verified(), index);
-        }
-        if (!isPossible) {
+            keepCopy(base, to, last);
+        } else {
             notices.add("set logs and snapshots in " + layout.snapshotDirectory()
                     + " aside: cannot truncate to zxid " + to + ", because no snapshot and log can rebuild that state;"
                     + " waiting for a leader's snapshot");
@@ -44,16 +46,25 @@ final class Truncation {
         marks.forgetAbove(isPossible ? to : Zxid.NONE);
         pending.begin(isPossible ? PendingChange.Kind.TRUNCATE : PendingChange.Kind.ASIDE, to);
         pending.finish();
-        return isPossible;
+        return base;
     }
 
-    private boolean leadsTo(Zxid to) throws IOException {
+    /** Only committed transactions are applied or reach a snapshot. If the leader lacks one, the operator needs the whole history. */
+    private void keepCopy(Zxid base, Zxid to, Zxid last) throws IOException {
+        if (marks.verified().isAfter(to) || layout.snapshots().get(0).zxid().isAfter(base)) {
+            archiver.keepConflicting(HistoryArchiver.Conflict.LEADER, base, to, last);
+        } else {
+            archiver.keepTail(to, last, index);
+        }
+    }
+
+    private Zxid baseFor(Zxid to) throws IOException {
         for (NumberedFile snapshot : layout.snapshots()) {
             if (!pending.mayExceed(snapshot, to)) {
-                return snapshot.zxid().equals(to) || logLeadsTo(to, snapshot.zxid());
+                return snapshot.zxid().equals(to) || logLeadsTo(to, snapshot.zxid()) ? snapshot.zxid() : Zxid.NONE;
             }
         }
-        return false;
+        return Zxid.NONE;
     }
 
     private boolean logLeadsTo(Zxid to, Zxid base) throws IOException {

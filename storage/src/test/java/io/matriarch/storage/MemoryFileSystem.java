@@ -183,6 +183,16 @@ final class MemoryFileSystem implements FileSystem {
     }
 
     @Override
+    public List<String> listDirectories(String directory, String prefix) {
+        int start = directory.length() + 1;
+        return live.keySet().stream()
+                .filter(path -> path.startsWith(directory + "/" + prefix) && path.indexOf('/', start) > 0)
+                .map(path -> path.substring(start, path.indexOf('/', start)))
+                .distinct()
+                .toList();
+    }
+
+    @Override
     public boolean exists(String path) {
         return live.containsKey(path);
     }
@@ -224,8 +234,10 @@ final class MemoryFileSystem implements FileSystem {
         count("forceDirectory " + directory);
         // All directories at once would hide a missing force: only the names in this one.
         pending.removeIf(change -> {
-            boolean isHere = change.bound().keySet().stream().allMatch(path -> isIn(path, directory))
-                    && change.unbound().stream().allMatch(path -> isIn(path, directory));
+            // A rename into a subdirectory is atomic, and becomes durable with its target.
+            boolean isHere = change.bound().isEmpty()
+                    ? change.unbound().stream().allMatch(path -> isIn(path, directory))
+                    : change.bound().keySet().stream().allMatch(path -> isIn(path, directory));
             if (isHere) {
                 change.applyTo(durable);
             }

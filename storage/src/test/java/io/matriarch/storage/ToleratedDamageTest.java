@@ -61,7 +61,7 @@ class ToleratedDamageTest {
 
         open(files).perform(new Effect.Truncate(1, zxid("1.5")));
 
-        assertThat(files.exists(Histories.LOG_DIR + "/former.1/log.100000001")).isTrue();
+        assertThat(files.exists(Histories.LOG_DIR + "/former.trunc.1/log.100000006")).isTrue();
     }
 
     @ParameterizedTest

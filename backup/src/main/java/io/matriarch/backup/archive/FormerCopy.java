@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the other parts of a directory {@code version-2/former.N}, in which a server keeps a history that it has replaced. */
+/** Finds the other parts of a directory such as {@code version-2/former.N}, in which a server keeps a replaced history. */
 final class FormerCopy {
     private static final String VERSIONED = BackupManifest.DATA_DIRECTORY;
 
@@ -21,7 +21,7 @@ final class FormerCopy {
 
     static boolean is(Path directory) {
         return String.valueOf(directory.toAbsolutePath().normalize().getFileName())
-                .matches("former\\.[0-9]+");
+                .matches("former\\.(snap\\.|lag\\.)?[0-9]+");
     }
 
     /** Returns the directory with the logs of {@code copy}. {@code given} is a dataLogDir or any directory in it; null if unknown. */

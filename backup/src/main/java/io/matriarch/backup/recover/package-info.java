@@ -1,5 +1,6 @@
 /**
  * Makes one survivor a working ensemble after the permanent loss of a majority. Start at {@code QuorumRecovery}.
+ * {@code SetAside} empties a member whose history differs from the ensemble's.
  *
  * <p>Source: docs/disaster-recovery.md, ZAB-20.
  */

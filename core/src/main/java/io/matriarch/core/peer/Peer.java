@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The deterministic state machine of one server, whether standalone or in an ensemble. A host provides all I/O.
@@ -277,6 +278,11 @@ public final class Peer {
                 () -> roles.role().zabRole() instanceof Leader leader ? leader.longestLeaseMillis() : 0,
                 roles.role().zabRole().observerLinks(),
                 roles.role().zabRole() instanceof Leader leader ? leader.laggingLearners() : List.of());
+    }
+
+    /** The tree, for a host that must save it after the last step; null if it is only an outline, is outdated or was rejected. */
+    public @Nullable DataTree completeTree() {
+        return history.lacksTree() || !history.isTrusted() ? null : history.tree();
     }
 
     /** Returns the state of a session, as of the last step, for a test that has blocked it. */

@@ -286,10 +286,12 @@ public sealed interface Effect {
 
     /**
      * Makes the completely written snapshot {@code snapshotId} the base of the database at {@code zxid}. Storage fsyncs and renames it, and
-     * ensures that no older log record is replayed on top of it (DISK-R16).
+     * ensures that no older log record is replayed on top of it (DISK-R16). It always keeps a copy of the replaced history (DISK-R23).
+     *
+     * @param isConflicting whether that history is known to differ from the snapshot, so that the operator is warned
      */
-    record InstallSnapshot(long ticket, long snapshotId, Zxid zxid, boolean keepsCopy) implements StorageEffect {
-        /** Leaves it to storage to decide whether to keep a copy of the replaced history. */
+    record InstallSnapshot(long ticket, long snapshotId, Zxid zxid, boolean isConflicting) implements StorageEffect {
+        /** Replaces a history that is not known to conflict. */
         public InstallSnapshot(long ticket, long snapshotId, Zxid zxid) {
             this(ticket, snapshotId, zxid, false);
         }
@@ -311,7 +313,7 @@ public sealed interface Effect {
     record StoreAdmissions(long ticket, HistoryOrigin.DirectoryRecord record) implements StorageEffect {}
 
     /** Removes the history, its ensemble ID and currentEpoch, so that the next reload finds a new database (ZAB-20). */
-    record DiscardHistory(long ticket, boolean keepsCopy) implements StorageEffect {}
+    record DiscardHistory(long ticket, boolean hadZnodes) implements StorageEffect {}
 
     /**
      * Stores the committed and the last proposed configuration (ZAB-14). The host also applies them immediately: it connects to the members

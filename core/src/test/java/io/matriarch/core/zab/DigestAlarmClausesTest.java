@@ -93,7 +93,7 @@ class DigestAlarmClausesTest {
         assertThat(follower.status().isServing()).isTrue();
         assertThat(follower.effects(Effect.InstallSnapshot.class))
                 .singleElement()
-                .matches(Effect.InstallSnapshot::keepsCopy);
+                .matches(Effect.InstallSnapshot::isConflicting);
     }
 
     @Test
@@ -164,7 +164,7 @@ class DigestAlarmClausesTest {
         again.snap(z(2, 3), MemoryDisk.tree(entries(1, 1, 3))).newLeader(2).upToDate();
         assertThat(follower.effects(Effect.InstallSnapshot.class))
                 .singleElement()
-                .matches(Effect.InstallSnapshot::keepsCopy);
+                .matches(Effect.InstallSnapshot::isConflicting);
 
         keepsDiffering(follower, again, 4, 8);
         othersKeepTheirLeader(follower);
@@ -313,7 +313,7 @@ class DigestAlarmClausesTest {
 
         assertThat(follower.effects(Effect.InstallSnapshot.class))
                 .singleElement()
-                .matches(Effect.InstallSnapshot::keepsCopy);
+                .matches(Effect.InstallSnapshot::isConflicting);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.storage.Purge;
 import io.matriarch.storage.SnapshotCompression;
 import java.nio.file.Files;
@@ -9,8 +10,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of the data directories, the transaction log and snapshots. */
-final class DataKeys {
+/**
+ * The settings of the data directories, the transaction log and snapshots.
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
+public final class DataKeys {
     static final Section SECTION = new Section("Data", Feature.ALWAYS);
 
     static final Key<Optional<Path>> DATA_DIR = SECTION.path("dataDir", PathSyntax.DIRECTORY)
@@ -101,6 +108,13 @@ final class DataKeys {
             .raisedTo(Purge.MIN_RETAINED, "at least " + Purge.MIN_RETAINED + " snapshots are always kept")
             .doc("A purge keeps this many snapshots.")
             .explain(Effect.RETENTION);
+    public static final Key<Integer> COPY_LIMIT = SECTION.integer("matriarch.historyCopies.sizeLimitInKb", 0, "KiB")
+            .atLeast(0)
+            .doc("The server keeps [copies of discarded history](storage-faults.md#copies-of-discarded-history) within"
+                    + " this space. 0 means a tenth of the smaller data disk, and at most 4 GiB.")
+            .explain(
+                    "old copies of discarded history are deleted to stay within {bytes}",
+                    "old copies of discarded history are deleted to stay within a tenth of the disk and 4 GiB");
     static final Key<Boolean> TREE_DIGESTS = SECTION.boolOrFalse("digest.enabled", true)
             .doc("If true, each transaction carries a digest of the tree, which every server verifies.")
             .explain(

@@ -23,6 +23,8 @@ public final class DiskMetrics {
     private final Counter expiries;
     private final BooleanSupplier leads;
     private final Sizes proposals = new Sizes();
+    private final Counter fileLosses;
+    private volatile boolean isAwaitingSnapshot;
 
     /**
      * Registers the metrics.
@@ -47,6 +49,20 @@ public final class DiskMetrics {
         writes = metrics.tally("sync_processor_request_queued", "writes appended to the transaction log");
         writtenBytes = metrics.summaries(
                 "write_per_namespace", Detail.MEDIAN, "bytes of path and data written, by top-level znode");
+        fileLosses = metrics.counter(
+                "matriarch_data_file_losses", "times that data files were removed or replaced while in use");
+        metrics.gauge(
+                "matriarch_data_files_missing",
+                "1 while a lost data file has not been replaced by a new snapshot",
+                () -> isAwaitingSnapshot ? 1 : 0);
+    }
+
+    public void filesLost() {
+        fileLosses.increment();
+    }
+
+    public void setAwaitingSnapshot(boolean isAwaiting) {
+        isAwaitingSnapshot = isAwaiting;
     }
 
     /** Returns the sizes of the logged transactions. */

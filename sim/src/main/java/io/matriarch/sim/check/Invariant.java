@@ -24,6 +24,7 @@ public enum Invariant {
             "DISK-R17: a server stops serving at the first digest from a Matriarch leader that differs"),
     RIGHT_TREE_WINS("DISK-R17: after a digest dispute, all Matriarch servers have the tree of the majority"),
     RECOVERY("ZAB-18.41: fsynced records survive a crash, and truncated records do not reappear"),
+    DISCARDED_HISTORY_COPIED("DISK-R23: a truncated, replaced or discarded history has a durable copy"),
     FOREIGN_HISTORY_KEPT("ZAB-20: a server neither changes nor serves the history of another ensemble"),
     HISTORIES_KEPT_APART(
             "ZAB-20, ZAB-20: servers with different pasts neither mix nor lose their data, and a single past is served"),

@@ -25,6 +25,11 @@ public final class DiskFileSystem implements FileSystem {
     }
 
     @Override
+    public List<String> listDirectories(String directory, String prefix) {
+        return disk.listDirectories(directory, prefix);
+    }
+
+    @Override
     public boolean exists(String path) {
         return disk.file(path) != null;
     }

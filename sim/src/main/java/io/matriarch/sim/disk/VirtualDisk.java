@@ -249,6 +249,15 @@ public final class VirtualDisk {
         return names;
     }
 
+    List<String> listDirectories(String directory, String prefix) {
+        int start = directory.length() + 1;
+        return seen.keySet().stream()
+                .filter(path -> path.startsWith(directory + "/" + prefix) && path.indexOf('/', start) > 0)
+                .map(path -> path.substring(start, path.indexOf('/', start)))
+                .distinct()
+                .toList();
+    }
+
     private void change(String path, NameChange change) {
         String directory = path.substring(0, Math.max(0, path.lastIndexOf('/')));
         pending.computeIfAbsent(directory, key -> new ArrayList<>()).add(change);

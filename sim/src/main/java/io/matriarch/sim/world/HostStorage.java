@@ -36,6 +36,7 @@ final class HostStorage {
     private final SimProcess process;
     private final SimHost host;
     private final StorageLane lane;
+    private final CopyChecks copies;
     private final Recovered recovered;
     private Configuration committed;
     private Configuration lastSeen;
@@ -47,6 +48,7 @@ final class HostStorage {
     HostStorage(SimHost host, SimProcess process) {
         this.host = host;
         this.process = process;
+        this.copies = new CopyChecks(host.disk(), EPOCH_DIRECTORY);
         DatabaseLoader loader = new DatabaseLoader();
         ServerLog.Found found = new ServerLog.Found();
         FileSystem files = host.world().parts().fileSystem().apply(new DiskFileSystem(host.disk()));
@@ -127,7 +129,7 @@ final class HostStorage {
         process.onDisk(() -> {
             for (Effect.StorageEffect effect : group) {
                 host.checks().begun(effect);
-                lane.perform(effect);
+                copies.around(effect, () -> lane.perform(effect));
                 host.checks().done(effect);
             }
         });

@@ -486,6 +486,7 @@ record WorldPlan(
     private static StorageOptions drawFiles(long preAllocBytes, RandomSource random, WorldParts.Bias bias) {
         return StorageOptions.in(HostStorage.DATA_DIRECTORY)
                 .withPreAllocBytes(preAllocBytes)
+                .withCopyLimitBytes(0) // so that short runs rotate copies too
                 .withCreatesDatabase(random.hits(0.5) || bias == WorldParts.Bias.MATRIARCH)
                 .withMaxLogFileBytes(random.hits(0.3) ? random.between(1, 64) * 1024 : 0)
                 .withCompression(random.pick(List.of(SnapshotCompression.values())));

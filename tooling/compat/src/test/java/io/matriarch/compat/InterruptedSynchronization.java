@@ -102,7 +102,7 @@ final class InterruptedSynchronization {
     private static void deleteDatabase(ServerProcess server) throws IOException {
         Path database = server.directory().resolve("data").resolve("version-2");
         try (Stream<Path> files = Files.list(database)) {
-            for (Path file : files.toList()) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.delete(file);
             }
         }

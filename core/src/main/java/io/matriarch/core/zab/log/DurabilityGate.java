@@ -80,8 +80,8 @@ public final class DurabilityGate {
         out.emit(new Effect.StoreStandaloneMark(++issued, mark));
     }
 
-    void discardHistory(boolean keepsCopy) {
-        out.emit(new Effect.DiscardHistory(++issued, keepsCopy));
+    void discardHistory(boolean hadZnodes) {
+        out.emit(new Effect.DiscardHistory(++issued, hadZnodes));
     }
 
     public void storeKeeperMembers(KeeperMembers members) {
@@ -92,9 +92,9 @@ public final class DurabilityGate {
         installSnapshot(snapshotId, zxid, false);
     }
 
-    void installSnapshot(long snapshotId, Zxid zxid, boolean keepsCopy) {
+    void installSnapshot(long snapshotId, Zxid zxid, boolean isConflicting) {
         installTicket = ++issued;
-        out.emit(new Effect.InstallSnapshot(installTicket, snapshotId, zxid, keepsCopy));
+        out.emit(new Effect.InstallSnapshot(installTicket, snapshotId, zxid, isConflicting));
     }
 
     /** Whether a snapshot installation is in flight. It takes about ten fsyncs and reads the whole snapshot back. */

@@ -433,8 +433,8 @@ public final class History {
 
     /** Replaces the whole history with a snapshot from the leader. {@code zxid} is its label (ZAB-R13, ZAB-R16). */
     public void replace(Now now, DataTree newTree, long snapshotId, Zxid zxid) {
-        boolean keepsCopy = isRejected || tree().isUnrelatedTo(newTree);
-        gate.installSnapshot(snapshotId, zxid, keepsCopy);
+        boolean isConflicting = isRejected || tree().isUnrelatedTo(newTree);
+        gate.installSnapshot(snapshotId, zxid, isConflicting);
         takeSnapshot(now, newTree, zxid);
     }
 

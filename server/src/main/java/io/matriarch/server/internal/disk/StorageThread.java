@@ -3,6 +3,7 @@ package io.matriarch.server.internal.disk;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.server.metrics.DiskMetrics;
 import io.matriarch.storage.StorageException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,7 @@ public final class StorageThread {
     private final int slowForceMillis;
     private final FsyncLatencies fsyncLatencies;
     private final DiskMetrics metrics;
+    private final FileChecks fileChecks;
     private List<Effect> incoming = new ArrayList<>();
     /** When the oldest effect in {@link #incoming} was submitted. */
     private long incomingNanos;
@@ -53,6 +56,7 @@ public final class StorageThread {
     private int appended;
     private boolean isStopping;
     private volatile boolean isAbandoned;
+    private volatile @Nullable DataTree finalTree;
 
     /**
      * Creates the thread without starting it.
@@ -71,6 +75,7 @@ public final class StorageThread {
         lane.takeNotices(); // startup has already logged the notices of recovery
         this.reports = reports;
         this.self = self;
+        this.fileChecks = new FileChecks(lane, self, metrics, () -> reports.accept(new Event.SnapshotRequested()));
         this.thread = new Thread(this::run, "matriarch-" + self + "-disk");
         this.thread.setDaemon(true);
     }
@@ -122,6 +127,11 @@ public final class StorageThread {
         join();
     }
 
+    /** Supplies the tree of the stopped core. {@link #stop} saves it if data files are lost. */
+    public void offerFinalTree(DataTree tree) {
+        finalTree = tree;
+    }
+
     /** Stops all further writes, fsyncs and reports, as in a killed process. {@link #stop} still waits for the thread. */
     public void abandon() {
         isAbandoned = true;
@@ -150,7 +160,13 @@ public final class StorageThread {
                     performBackground(background.remove());
                 }
                 runMaintenanceTask();
+                if (fileChecks.nanosUntilDue() <= 0 && !isAbandoned) {
+                    checkFiles();
+                }
                 group = take();
+            }
+            if (!isAbandoned) {
+                fileChecks.checkAtShutdown(finalTree);
             }
         } catch (StorageException e) {
             fail(String.valueOf(e.getMessage()));
@@ -158,6 +174,13 @@ public final class StorageThread {
             fail("the storage thread failed: " + e + "; this is a bug, please report it");
         }
         closeFiles();
+    }
+
+    /** Writes wait for the check, so the watchdog must see a disk that hangs in it. */
+    private void checkFiles() {
+        fsyncLatencies.begin(System.nanoTime());
+        fileChecks.check();
+        fsyncLatencies.end();
     }
 
     private void runMaintenanceTask() {
@@ -185,6 +208,9 @@ public final class StorageThread {
 
     private void fail(String what) {
         if (!isAbandoned) {
+            if (finalTree != null) {
+                LOG.error("server {}: {}", self, what); // the stopped core reports nothing
+            }
             reports.accept(new Event.StorageFailed(what));
         }
     }
@@ -192,9 +218,9 @@ public final class StorageThread {
     /** Takes all submitted effects. Blocks while there is no work. The result is empty if there is only other work, or at shutdown. */
     private List<Effect> take() {
         synchronized (lock) {
-            while (incoming.isEmpty() && background.isEmpty() && chores.isEmpty() && !isStopping) {
+            while (incoming.isEmpty() && background.isEmpty() && chores.isEmpty() && !isStopping && fileChecks.nanosUntilDue() > 0) {
                 try {
-                    lock.wait();
+                    TimeUnit.NANOSECONDS.timedWait(lock, fileChecks.nanosUntilDue());
                 } catch (InterruptedException e) {
                     throw new IllegalStateException("the storage thread must not be interrupted", e);
                 }
@@ -209,10 +235,10 @@ public final class StorageThread {
         }
     }
 
-    /** Returns whether there is work other than log writes. Chores do not delay a shutdown. */
+    /** Returns whether the thread must continue. Chores do not delay a shutdown. */
     private boolean hasMore() {
         synchronized (lock) {
-            return !background.isEmpty() || (!chores.isEmpty() && !isStopping);
+            return !isStopping || !background.isEmpty() || !incoming.isEmpty();
         }
     }
 
@@ -236,7 +262,7 @@ public final class StorageThread {
                     metrics.appended(append.entry());
                 }
                 if (isLong) {
-                    lane.takeNotices().forEach(this::warn);
+                    logNotices();
                 }
                 hasUnforced = true;
                 bytes += sizeOf(effect);
@@ -255,7 +281,9 @@ public final class StorageThread {
 
     /** Earlier snapshot pieces must be written before such an effect: they belong to the history that it replaces or installs. */
     private static boolean replacesHistory(Effect.StorageEffect effect) {
-        return effect instanceof Effect.Truncate || effect instanceof Effect.InstallSnapshot;
+        return effect instanceof Effect.Truncate
+                || effect instanceof Effect.InstallSnapshot
+                || effect instanceof Effect.DiscardHistory;
     }
 
     private void force(long bytes) {
@@ -286,6 +314,11 @@ public final class StorageThread {
                 + " put dataLogDir on a dedicated disk");
     }
 
+    private void logNotices() {
+        lane.takeNotices().forEach(this::warn);
+        lane.takeRoutineNotices().forEach(text -> LOG.info("server {}: {}", self, text));
+    }
+
     private void warn(String text) {
         LOG.warn("server {}: {}", self, text);
     }
@@ -295,7 +328,7 @@ public final class StorageThread {
         force(bytes);
         DatabaseLoader loader = new DatabaseLoader(checksDigests);
         lane.reload(loader);
-        lane.takeNotices().forEach(this::warn);
+        logNotices();
         reports.accept(new Event.Reloaded(loader.recovered()));
     }
 
@@ -325,7 +358,7 @@ public final class StorageThread {
             reports.accept(lane.readForRepair(read));
         } else if (effect instanceof Effect.ApplyRepair apply) {
             Event applied = lane.applyRepair(apply);
-            lane.takeNotices().forEach(this::warn);
+            logNotices();
             reports.accept(applied);
         } else if (effect instanceof Effect.EndLogRead end) {
             lane.endLogRead(end.readId());

@@ -10,6 +10,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.BlockedSession;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.internal.disk.StorageThread;
 import io.matriarch.server.internal.log.TraceLog;
 import io.matriarch.server.link.EventQueue;
@@ -131,6 +132,12 @@ final class CoreLoop implements EventQueue {
 
     boolean isTooSmall() {
         return peer != null && peer.isTooSmall();
+    }
+
+    /** See {@link Peer#completeTree}. */
+    @Nullable
+    DataTree completeTree() {
+        return peer == null ? null : peer.completeTree();
     }
 
     /** Returns the state of a blocked session, or null before the core has started. */

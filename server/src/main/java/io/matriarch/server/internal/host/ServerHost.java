@@ -9,6 +9,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.client.ClientPort;
@@ -334,10 +335,16 @@ public final class ServerHost implements CoreLoop.Owner {
         }
         closePorts();
         // Deferred, because the current batch may still submit writes.
-        post(() -> inBackground(() -> {
-            storage.stop();
-            end(reason);
-        }));
+        post(() -> {
+            DataTree tree = reason.isClean() ? coreLoop.completeTree() : null;
+            if (tree != null) {
+                storage.offerFinalTree(tree);
+            }
+            inBackground(() -> {
+                storage.stop();
+                end(reason);
+            });
+        });
     }
 
     /** Stops abruptly, like a killed process: nothing more is flushed, sent or fsynced. */
