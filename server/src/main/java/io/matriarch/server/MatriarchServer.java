@@ -166,7 +166,8 @@ public final class MatriarchServer implements AutoCloseable {
     private void guardFiles(StorageLane lane, FileSystem files, DirectoryLocks locks) {
         Runnable renewLocks = () -> locks.renew(config.dataDir(), config.dataLogDir());
         try {
-            lane.guardFiles(new FileLossHandler(files, config, renewLocks, host.metrics().disk()));
+            lane.guardFiles(new FileLossHandler(
+                    files, config, renewLocks, host.metrics().disk()));
         } catch (StorageException e) {
             lane.close();
             abortStart();

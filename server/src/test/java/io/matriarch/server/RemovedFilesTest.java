@@ -33,7 +33,8 @@ class RemovedFilesTest {
     @BeforeEach
     void configure() throws IOException {
         Files.createDirectory(
-                home.resolve("data"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                home.resolve("data"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.createSymbolicLink(
                 Files.createDirectory(home.resolve("log")).resolve("version-2"),
                 Files.createDirectory(home.resolve("volume")));
@@ -94,11 +95,13 @@ class RemovedFilesTest {
             write(server, "before");
             run("for file in volume/log.*; do : > $file; done; mv data gone");
 
-            String snapshot = "snapshot." + Long.toHexString(server.status().lastLogged().value());
+            String snapshot =
+                    "snapshot." + Long.toHexString(server.status().lastLogged().value());
             Await.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> Files.exists(home.resolve("data/version-2").resolve(snapshot)));
-            assertThatThrownBy(() -> DirectoryLocks.take(config.dataDir(), config.dataDir()).close())
+            assertThatThrownBy(() -> DirectoryLocks.take(config.dataDir(), config.dataDir())
+                            .close())
                     .hasMessageContaining("another server");
             server.kill();
         }

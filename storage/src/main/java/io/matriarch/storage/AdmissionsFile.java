@@ -56,9 +56,13 @@ final class AdmissionsFile {
         file.replace(format(record));
     }
 
-    void delete() throws IOException { if (file.read() != null) { file.delete(); } }
+    void delete() throws IOException {
+        if (file.read() != null) {
+            file.delete();
+        }
+    }
 
-private static String format(DirectoryRecord record) {
+    private static String format(DirectoryRecord record) {
         Bytes data = record.provenance().encode();
         String text = HEX.toHexDigits(record.directory()) + " "
                 + HEX.formatHex(data.array(), data.offset(), data.offset() + data.length());

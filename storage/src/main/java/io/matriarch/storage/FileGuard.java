@@ -45,7 +45,9 @@ final class FileGuard {
             if (!marks.isInPlace()) {
                 paths.add(marks.path());
             }
-            layout.directories().stream().filter(path -> !files.isDirectory(path)).forEach(paths::add);
+            layout.directories().stream()
+                    .filter(path -> !files.isDirectory(path))
+                    .forEach(paths::add);
         } catch (IOException unknown) {
             // A failed read, for example for lack of file descriptors, proves no loss. The next check tries again.
         }
@@ -62,12 +64,16 @@ final class FileGuard {
             } catch (IOException e) {
                 boolean isCollision = e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException;
                 if (!isCollision || attempt == MAX_ATTEMPTS) {
-                    throw new IOException(changed.get(0) + " was removed or replaced, and cannot be rewritten: " + e, e);
+                    throw new IOException(
+                            changed.get(0) + " was removed or replaced, and cannot be rewritten: " + e, e);
                 }
             }
         }
-        List<String> lost = needed.lost().stream().filter(path -> !lostBefore.contains(path)).toList();
-        handler.report(new FileLoss(changed.stream().filter(path -> !lost.contains(path)).toList(), lost));
+        List<String> lost = needed.lost().stream()
+                .filter(path -> !lostBefore.contains(path))
+                .toList();
+        handler.report(new FileLoss(
+                changed.stream().filter(path -> !lost.contains(path)).toList(), lost));
     }
 
     /** The epochs and the high-water mark come first, so that a start after a crash in between notices what is missing. */

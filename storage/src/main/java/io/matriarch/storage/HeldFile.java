@@ -130,7 +130,8 @@ final class HeldFile {
 
     private boolean hasData(FileSystem.ReadableFile found) throws IOException {
         return FileCopy.read(found, 0, head.length()).equals(head)
-                && FileCopy.read(found, sampledEnd - tail.length(), tail.length()).equals(tail)
+                && FileCopy.read(found, sampledEnd - tail.length(), tail.length())
+                        .equals(tail)
                 && (end == sampledEnd
                         || FileCopy.read(found, end - 1, 1).equals(Bytes.wrap(new byte[] {LogFormat.END_MARK})));
     }

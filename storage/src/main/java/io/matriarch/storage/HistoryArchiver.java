@@ -22,14 +22,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class HistoryArchiver {
     /** The reason for discarding a history that is known to differ, with its texts for the server log and for about.txt. */
     enum Conflict {
-        LEADER("the leader has a different history, so this server drops its own ", "The leader had a different history."),
+        LEADER(
+                "the leader has a different history, so this server drops its own ",
+                "The leader had a different history."),
         SUSPECT(
                 "its files are damaged or do not match the leader's, so this server drops its own ",
                 "It was damaged or did not match the leader's, and was replaced by a snapshot from the leader."),
         RECOVERY(
                 "the ensemble was recovered from this server, so it drops its own ",
                 "An operator ran 'matriarch recover'. To revert, also restore the former members in zoo.cfg."),
-        RESTORE("another database was restored, so this server drops its own ", "An operator restored another database.");
+        RESTORE(
+                "another database was restored, so this server drops its own ",
+                "An operator restored another database.");
 
         private final String line;
         private final String about;
@@ -144,7 +148,8 @@ final class HistoryArchiver {
                 e.addSuppressed(again);
             }
             throw new IOException(
-                    "no copy could be saved in " + copy.places() + ", so the history is unchanged: " + e.getMessage(), e);
+                    "no copy could be saved in " + copy.places() + ", so the history is unchanged: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -163,7 +168,8 @@ final class HistoryArchiver {
                 return;
             }
         }
-        NumberedFile named = layout.logStartingAt(first == null ? to.next() : first.entry().zxid());
+        NumberedFile named =
+                layout.logStartingAt(first == null ? to.next() : first.entry().zxid());
         // ZooKeeper can repeat a record at the start of the next log (DISK-R7), which then has this name.
         String name = files.exists(named.path()) ? log.name() : named.name();
         try (FileSystem.WritableFile target = files.openForWriting(directory + "/" + name)) {

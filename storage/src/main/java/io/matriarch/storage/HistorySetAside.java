@@ -61,7 +61,8 @@ public final class HistorySetAside {
             names.addAll(movable(copy.directoryIn(directory)));
             moves.add(new Move(directory, copy.directoryIn(directory), List.copyOf(names)));
         }
-        boolean isDone = !files.exists(marker.path()) && moves.stream().allMatch(move -> move.names().isEmpty());
+        boolean isDone = !files.exists(marker.path())
+                && moves.stream().allMatch(move -> move.names().isEmpty());
         return isDone ? List.of() : moves;
     }
 
@@ -87,7 +88,9 @@ public final class HistorySetAside {
     }
 
     private List<String> movable(String directory) throws IOException {
-        return files.list(directory).stream().filter(name -> !STAYING.contains(name)).toList();
+        return files.list(directory).stream()
+                .filter(name -> !STAYING.contains(name))
+                .toList();
     }
 
     private String about(List<Move> moves) {

@@ -100,9 +100,10 @@ final class Recovery {
         }
         OptionalLong epoch = new EpochFile(files, layout, EpochFile.CURRENT).read(new Notices());
         storedEpoch = epoch.orElse(0);
-if (epoch.isEmpty()) {
-// A directory from which ZooKeeper's files were deleted has lost its data, and so its identity.
-new AdmissionsFile(files, layout).delete(); }
+        if (epoch.isEmpty()) {
+            // A directory from which ZooKeeper's files were deleted has lost its data, and so its identity.
+            new AdmissionsFile(files, layout).delete();
+        }
         boolean startsAgain = hasInitializeMarker() && layout.snapshots().isEmpty();
         // Provisioning scripts put the marker on replaced disks too. Next to an existing database, it is
         // always deliberate.

@@ -66,7 +66,8 @@ final class StateFiles extends ForwardingFileSystem {
                 FileCopy.whole(disk, path, FileCopy.unusedAsidePath(disk, path));
             }
             new AtomicFile(disk, prefix.substring(0, prefix.length() - 1), path.substring(prefix.length()))
-                    .replace(ByteBuffer.wrap(Objects.requireNonNull(contents.get(path)).toByteArray()));
+                    .replace(ByteBuffer.wrap(
+                            Objects.requireNonNull(contents.get(path)).toByteArray()));
         }
         for (String path : known) {
             if (!contents.containsKey(path)) {

@@ -73,12 +73,7 @@ final class TransactionLog {
         void written(Zxid last, long end);
     }
 
-    TransactionLog(
-            FileSystem files,
-            DataDirLayout layout,
-            StorageOptions options,
-            LogIndex index,
-            Listener listener) {
+    TransactionLog(FileSystem files, DataDirLayout layout, StorageOptions options, LogIndex index, Listener listener) {
         this.index = index;
         this.listener = listener;
         this.files = files;

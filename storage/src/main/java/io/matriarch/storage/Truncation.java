@@ -19,7 +19,13 @@ final class Truncation {
     private final LogIndex index;
     private final HistoryArchiver archiver;
 
-    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, LogIndex index, HistoryArchiver archiver, Notices notices) {
+    Truncation(
+            FileSystem files,
+            DataDirLayout layout,
+            DurableMarks marks,
+            LogIndex index,
+            HistoryArchiver archiver,
+            Notices notices) {
         this.archiver = archiver;
         this.index = index;
         this.marks = marks;

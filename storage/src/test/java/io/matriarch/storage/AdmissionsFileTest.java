@@ -33,7 +33,8 @@ class AdmissionsFileTest {
     private final Notices notices = new Notices();
 
     private static DirectoryRecord recordOf(int voters) {
-        SortedSet<ServerId> all = new TreeSet<>(LongStream.rangeClosed(1, voters).mapToObj(ServerId::new).toList());
+        SortedSet<ServerId> all = new TreeSet<>(
+                LongStream.rangeClosed(1, voters).mapToObj(ServerId::new).toList());
         Admissions admissions = Admissions.UNRECORDED.completed(all).withVoters(all);
         return new DirectoryRecord(-7, Provenance.founded(new EnsembleId(11)).with(admissions));
     }
@@ -133,6 +134,9 @@ class AdmissionsFileTest {
         wiped.put(FILE, files.bytes(FILE));
 
         assertThat(Histories.recover(wiped).origin.record()).isNull();
-        assertThat(Histories.recover(wiped.afterPowerLoss(Loss.ALL, new Random(1))).origin.record()).isNull();
+        assertThat(Histories.recover(wiped.afterPowerLoss(Loss.ALL, new Random(1)))
+                        .origin
+                        .record())
+                .isNull();
     }
 }

@@ -85,7 +85,8 @@ class FileGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"log.100000001", "log.100000003", "snapshot", "accepted", "current", "ensemble", "durable", ""})
+    @ValueSource(
+            strings = {"log.100000001", "log.100000003", "snapshot", "accepted", "current", "ensemble", "durable", ""})
     void removedFilesAreRewrittenEachTime(String prefix) {
         List<String> removed = remove(prefix);
         append();

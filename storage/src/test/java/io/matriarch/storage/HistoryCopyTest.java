@@ -57,7 +57,8 @@ class HistoryCopyTest {
         keep(Conflict.SUSPECT);
 
         MemoryFileSystem restarted = afterPowerLoss(files);
-        assertThat(restarted.list(SNAPSHOTS)).containsExactly("about.txt", "rotated", "snapshot.100000002", "snapshot.100000003");
+        assertThat(restarted.list(SNAPSHOTS))
+                .containsExactly("about.txt", "rotated", "snapshot.100000002", "snapshot.100000003");
         assertThat(restarted.list(LOGS)).containsExactly("log.100000003", "log.100000004");
         assertThat(text(restarted, SNAPSHOTS + "/about.txt")).contains(SNAPSHOTS, LOGS);
     }
@@ -92,7 +93,8 @@ class HistoryCopyTest {
             archiver(0).keepSuperseded(Zxid.ZERO, zxid("1.1"), zxid(i == 0 ? "2.1" : "1.9"));
         }
 
-        assertThat(copies()).containsExactly("former.2", "former.3", "former.4", "former.lag.3", "former.snap.1", "former.trunc.1");
+        assertThat(copies())
+                .containsExactly("former.2", "former.3", "former.4", "former.lag.3", "former.snap.1", "former.trunc.1");
     }
 
     @Test

@@ -44,7 +44,9 @@ class HistorySetAsideTest {
                 new HistorySetAside(after, Histories.options()).perform();
 
                 assertThat(contents(after, "")).isEmpty();
-                assertThat(contents(after, "/former.1")).containsAllEntriesOf(original).containsKeys("keep", "about.txt");
+                assertThat(contents(after, "/former.1"))
+                        .containsAllEntriesOf(original)
+                        .containsKeys("keep", "about.txt");
                 assertThat(after.listDirectories(Histories.DIR, "")).containsExactly("former.1");
             }
         }

@@ -61,7 +61,8 @@ class ToleratedDamageTest {
 
         open(files).perform(new Effect.Truncate(1, zxid("1.5")));
 
-        assertThat(files.exists(Histories.LOG_DIR + "/former.trunc.1/log.100000006")).isTrue();
+        assertThat(files.exists(Histories.LOG_DIR + "/former.trunc.1/log.100000006"))
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -48,9 +48,11 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
     }
 
     /** Whether the last established leader did not count {@code voter} as a voter. */
-public boolean predates(ServerId voter) { return !voters.isEmpty() && !voters.contains(voter); }
+    public boolean predates(ServerId voter) {
+        return !voters.isEmpty() && !voters.contains(voter);
+    }
 
-/** Whether the records name different first directories for a voter. */
+    /** Whether the records name different first directories for a voter. */
     public boolean conflictsWith(Admissions other) {
         for (Map.Entry<ServerId, Long> entry : directories.entrySet()) {
             long ours = entry.getValue();

@@ -10,9 +10,9 @@ public record EnsembleId(long value) {
     public static final EnsembleId NONE = new EnsembleId(0);
 
     /** The bits in which relatives differ. A recovery ID keeps some random bits, because two recoveries can have one epoch. */
-private static final long VARIABLE_BITS = 0xFFFF_FFFEL;
+    private static final long VARIABLE_BITS = 0xFFFF_FFFEL;
 
-private static final long VARIABLE_RECOVERY_BITS = 0x7_FFFEL;
+    private static final long VARIABLE_RECOVERY_BITS = 0x7_FFFEL;
 
     /**
      * Returns the ID of an ensemble that was recovered from a minority in {@code epoch}. Such an ID is even and has the epoch in its high
@@ -48,9 +48,12 @@ private static final long VARIABLE_RECOVERY_BITS = 0x7_FFFEL;
 
     /** Whether the IDs are known, and are equal or {@link #relative}s. An ensemble of one that grows stays related to its backups. */
     public boolean isRelatedTo(EnsembleId other) {
-        return isKnown() && other.isKnown() && ((value ^ other.value) & ~variableBits()) == 0; }
+        return isKnown() && other.isKnown() && ((value ^ other.value) & ~variableBits()) == 0;
+    }
 
-private long variableBits() { return recoveryEpoch() > 0 ? VARIABLE_RECOVERY_BITS : VARIABLE_BITS; }
+    private long variableBits() {
+        return recoveryEpoch() > 0 ? VARIABLE_RECOVERY_BITS : VARIABLE_BITS;
+    }
 
     // The generated methods use invokedynamic, which is slow to link during startup.
     @Override

@@ -19,7 +19,8 @@ class AdmissionsTest {
     private static final Admissions FIRST = Admissions.NONE.admit(ONE, 7);
 
     private static SortedSet<ServerId> servers(int count) {
-        return new TreeSet<>(LongStream.rangeClosed(1, count).mapToObj(ServerId::new).toList());
+        return new TreeSet<>(
+                LongStream.rangeClosed(1, count).mapToObj(ServerId::new).toList());
     }
 
     @ParameterizedTest
@@ -32,7 +33,8 @@ class AdmissionsTest {
     void anUnlistedVoterIsNewOnlyIfTheRecordIsComplete() {
         assertThat(FIRST.isNew(TWO, 9)).isTrue();
         assertThat(FIRST.incomplete().isNew(TWO, 9)).isFalse();
-        assertThat(Admissions.UNRECORDED.admit(ONE, 7).withVoters(servers(1)).isNew(TWO, 9)).isFalse();
+        assertThat(Admissions.UNRECORDED.admit(ONE, 7).withVoters(servers(1)).isNew(TWO, 9))
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -46,7 +48,8 @@ class AdmissionsTest {
     @ParameterizedTest
     @CsvSource({"7, 9, true", "7, 7, false", "7, 0, false", "0, 9, false"})
     void onlyTwoKnownDirectoriesConflict(long ours, long theirs, boolean conflicts) {
-        assertThat(FIRST.admit(TWO, ours).conflictsWith(Admissions.NONE.admit(TWO, theirs))).isEqualTo(conflicts);
+        assertThat(FIRST.admit(TWO, ours).conflictsWith(Admissions.NONE.admit(TWO, theirs)))
+                .isEqualTo(conflicts);
     }
 
     @Test
@@ -65,7 +68,9 @@ class AdmissionsTest {
         assertThat(all.isComplete()).isEqualTo(isComplete);
         assertThat(all.directories()).hasSize(Math.min(admitted, 64));
         assertThat(all.voters()).hasSize(voters > 64 ? 0 : voters);
-        assertThat(Admissions.decode(new JuteReader(out.toBytes()))).isEqualTo(all).hasSameHashCodeAs(all);
+        assertThat(Admissions.decode(new JuteReader(out.toBytes())))
+                .isEqualTo(all)
+                .hasSameHashCodeAs(all);
     }
 
     @ParameterizedTest

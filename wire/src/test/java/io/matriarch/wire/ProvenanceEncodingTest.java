@@ -53,16 +53,25 @@ class ProvenanceEncodingTest {
     void learnerInfo(long id, @Nullable Long directory, String tail) {
         LearnerInfo info = new LearnerInfo(TWO, 0x10000, 5, 3, new EnsembleId(id), directory);
 
-        check(info, LearnerInfo::encode, LearnerInfo::decode, "0000000000000002 00010000 0000000000000005 4d545243 00000003" + tail);
+        check(
+                info,
+                LearnerInfo::encode,
+                LearnerInfo::decode,
+                "0000000000000002 00010000 0000000000000005 4d545243 00000003" + tail);
         CodecProperties.survivesEveryCut(info.encode(), LearnerInfo::decode);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false, ''", "13, false, 000000000000000d", "13, true, 000000000000000d", "0, true, 0000000000000000"})
+    @CsvSource({"0, false, ''", "13, false, 000000000000000d", "13, true, 000000000000000d", "0, true, 0000000000000000"
+    })
     void leaderInfo(long id, boolean isRecorded, String tail) {
         LeaderInfo info = new LeaderInfo(0x10000, 3, new EnsembleId(id), isRecorded ? PROVENANCE : null);
 
-        check(info, LeaderInfo::encode, LeaderInfo::decode, "00010000 4d545243 00000003" + tail + (isRecorded ? ENCODED : ""));
+        check(
+                info,
+                LeaderInfo::encode,
+                LeaderInfo::decode,
+                "00010000 4d545243 00000003" + tail + (isRecorded ? ENCODED : ""));
         CodecProperties.survivesEveryCut(info.encode(), LeaderInfo::decode);
     }
 
@@ -71,7 +80,8 @@ class ProvenanceEncodingTest {
     void notification(boolean isRecorded) {
         Notification plain = new Notification(PeerState.LOOKING, TWO, Zxid.ZERO, 1, 0, 2, "version=0");
         Stored stored = isRecorded ? new Stored(4, Zxid.of(3, 2), PROVENANCE) : null;
-        HistoryClaim claim = new HistoryClaim(ID, false, Zxid.of(3, 1), null, null, stored).with(new Presence(5, 6, true, false, true));
+        HistoryClaim claim = new HistoryClaim(ID, false, Zxid.of(3, 1), null, null, stored)
+                .with(new Presence(5, 6, true, false, true));
         String hex = HexFormat.of().formatHex(plain.encode().toByteArray())
                 + "4d545243 000000000000000d 00 0000000300000001 00 0000000000000005 0000000000000006 01 00 01"
                 + (isRecorded ? "0000000000000004 0000000300000002" + ENCODED : "");

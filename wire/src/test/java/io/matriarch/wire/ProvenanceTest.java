@@ -14,7 +14,8 @@ class ProvenanceTest {
     private static final EnsembleId ID = new EnsembleId(13);
     private static final Zxid SHARED = Zxid.of(1, 5);
     private static final Zxid START = Zxid.of(2, 3);
-    private static final Provenance PARENT = Provenance.founded(new EnsembleId(11)).with(Admissions.NONE.admit(ONE, 7));
+    private static final Provenance PARENT =
+            Provenance.founded(new EnsembleId(11)).with(Admissions.NONE.admit(ONE, 7));
     private static final Provenance FORK = PARENT.forked(ID, SHARED, START);
 
     @Test
@@ -27,8 +28,10 @@ class ProvenanceTest {
     @Test
     void historiesDifferByTheirIdsOrByAFirstDirectory() {
         assertThat(PARENT.conflictsWith(FORK)).isTrue();
-        assertThat(PARENT.conflictsWith(PARENT.with(Admissions.NONE.admit(ONE, 9)))).isTrue();
-        assertThat(PARENT.conflictsWith(PARENT.with(Admissions.NONE.admit(TWO, 9)))).isFalse();
+        assertThat(PARENT.conflictsWith(PARENT.with(Admissions.NONE.admit(ONE, 9))))
+                .isTrue();
+        assertThat(PARENT.conflictsWith(PARENT.with(Admissions.NONE.admit(TWO, 9))))
+                .isFalse();
         assertThat(PARENT.conflictsWith(Provenance.unrecorded(EnsembleId.NONE))).isFalse();
     }
 
@@ -90,6 +93,7 @@ class ProvenanceTest {
     /** The backup of one would otherwise accept the other. */
     @Test
     void twoRecoveriesIntoTheSameEpochAreNotRelated() {
-        assertThat(EnsembleId.ofRecovery(9, 0x12345678).isRelatedTo(EnsembleId.ofRecovery(9, 0x76543210))).isFalse();
+        assertThat(EnsembleId.ofRecovery(9, 0x12345678).isRelatedTo(EnsembleId.ofRecovery(9, 0x76543210)))
+                .isFalse();
     }
 }

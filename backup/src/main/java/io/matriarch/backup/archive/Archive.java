@@ -58,7 +58,9 @@ public final class Archive {
                 files, dataDir.toString(), logDir.toString(), backup == null ? name -> true : backup::isUsable);
         this.ensemble = manifest != null
                 ? manifest.ensemble()
-                : FormerCopy.is(dataDir) && !history.ensemble().isKnown() ? FormerCopy.ensembleOf(dataDir) : history.ensemble();
+                : FormerCopy.is(dataDir) && !history.ensemble().isKnown()
+                        ? FormerCopy.ensembleOf(dataDir)
+                        : history.ensemble();
     }
 
     /** Opens the given files of a backup. */

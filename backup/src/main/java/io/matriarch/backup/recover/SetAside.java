@@ -39,7 +39,8 @@ public final class SetAside {
         String advice = "If the disk is new, create that directory and run the command again.";
         DirectoryLocks locks = new StoppedServer(config, "set-aside", advice, output::warn).lock(isDryRun);
         try {
-            StorageOptions options = StorageOptions.in(config.dataDir().toAbsolutePath().toString())
+            StorageOptions options = StorageOptions.in(
+                            config.dataDir().toAbsolutePath().toString())
                     .withLogDir(config.dataLogDir().toAbsolutePath().toString());
             HistorySetAside history = new HistorySetAside(files, options);
             List<Move> moves = history.plan();
@@ -64,8 +65,12 @@ public final class SetAside {
 
     private void list(String verb, List<Move> moves) {
         for (Move move : moves) {
-            long snapshots = move.names().stream().filter(name -> name.startsWith("snapshot.")).count();
-            long logs = move.names().stream().filter(name -> name.startsWith("log.")).count();
+            long snapshots = move.names().stream()
+                    .filter(name -> name.startsWith("snapshot."))
+                    .count();
+            long logs = move.names().stream()
+                    .filter(name -> name.startsWith("log."))
+                    .count();
             output.line(verb + count(snapshots, "snapshot") + ", " + count(logs, "log") + " and "
                     + count(move.names().size() - snapshots - logs, "other file") + " of server " + config.self());
             output.literal("from " + move.from());

@@ -44,9 +44,8 @@ final class StoppedServer {
         }
         for (Path directory : directories) {
             if (!Files.isDirectory(directory.resolve("version-2"))) {
-                throw new RefusedException(
-                        directory.resolve("version-2") + " is not a readable directory. Check that the disk is"
-                                + " mounted. " + adviceWithoutData);
+                throw new RefusedException(directory.resolve("version-2")
+                        + " is not a readable directory. Check that the disk is" + " mounted. " + adviceWithoutData);
             }
         }
         if (!isDryRun) {

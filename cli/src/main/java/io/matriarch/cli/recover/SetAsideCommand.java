@@ -68,7 +68,8 @@ public final class SetAsideCommand implements Callable<Integer> {
         } catch (RefusedException e) {
             return fail(String.valueOf(e.getMessage()), "Nothing was changed.");
         } catch (IOException e) {
-            return fail("Cannot move the files: " + e + ". Check the disk's space and permissions.", SetAside.INCOMPLETE);
+            return fail(
+                    "Cannot move the files: " + e + ". Check the disk's space and permissions.", SetAside.INCOMPLETE);
         }
     }
 

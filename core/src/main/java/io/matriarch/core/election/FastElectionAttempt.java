@@ -267,9 +267,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     /** Whether the vote would end a held agreement. Only the agreed candidate itself may do that (ELECTION-F11). */
     private boolean mustDefer(ServerId from, ReceivedVote received) {
         boolean isBetter = roundVotes.isOfThisRound(received) && candidates.beats(received.vote(), vote());
-        return agreement.isHeld()
-                && !from.equals(candidate())
-                && (isBetter || received.round() > election.round());
+        return agreement.isHeld() && !from.equals(candidate()) && (isBetter || received.round() > election.round());
     }
 
     private RecordedInput defer(ServerId from, ReceivedVote received) {
@@ -416,7 +414,11 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     /** Gives up the decision, or the candidate if there is no decision. */
     private void drop(String reason) {
-        drop(decision == null ? vote().inRound(election.round()) : decision.vote().inRound(decision.round()), reason);
+        drop(
+                decision == null
+                        ? vote().inRound(election.round())
+                        : decision.vote().inRound(decision.round()),
+                reason);
     }
 
     private void drop(TraceEvent.Vote dropped, String reason) {

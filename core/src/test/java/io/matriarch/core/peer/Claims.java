@@ -31,8 +31,8 @@ final class Claims {
 
     /** The ensemble {@link #ID} of servers 1 to {@code voters}, which the {@code admitted} servers have joined. */
     static Provenance ensembleOf(int voters, long... admitted) {
-        Admissions all = Admissions.NONE.withVoters(
-                new TreeSet<>(LongStream.rangeClosed(1, voters).mapToObj(ServerId::new).toList()));
+        Admissions all = Admissions.NONE.withVoters(new TreeSet<>(
+                LongStream.rangeClosed(1, voters).mapToObj(ServerId::new).toList()));
         for (long server : admitted) {
             all = all.admit(new ServerId(server), directoryOf(server));
         }
@@ -46,14 +46,17 @@ final class Claims {
 
     /** The claim of a server with znodes that has received the last notification of {@code recipient}. */
     static HistoryClaim to(PeerFixture recipient, Provenance provenance, Zxid last) {
-        Presence presence = new Presence(0, requireNonNull(lastOf(recipient).presence()).incarnation(), false, true);
-        return new HistoryClaim(provenance.ensemble(), false, last, null, presence, new Stored(last.epoch(), last, provenance));
+        Presence presence =
+                new Presence(0, requireNonNull(lastOf(recipient).presence()).incarnation(), false, true);
+        return new HistoryClaim(
+                provenance.ensemble(), false, last, null, presence, new Stored(last.epoch(), last, provenance));
     }
 
     /** Server {@code from} votes for itself twice, because its first notification can start a new round. */
     static PeerFixture hears(PeerFixture server, long from, Provenance provenance, Zxid last) {
         HistoryClaim claim = to(server, provenance, last);
-        return server.claims(from, PeerState.LOOKING, from, last, claim).claims(from, PeerState.LOOKING, from, last, claim);
+        return server.claims(from, PeerState.LOOKING, from, last, claim)
+                .claims(from, PeerState.LOOKING, from, last, claim);
     }
 
     /** Server 3 leads and server 2 follows. Returns the connection of {@code server} to that leader. */

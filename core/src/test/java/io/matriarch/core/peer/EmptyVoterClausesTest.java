@@ -44,7 +44,8 @@ class EmptyVoterClausesTest {
     }
 
     private static HistoryClaim empty(long incarnation, long heard) {
-        return new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null).with(new Presence(incarnation, heard, true, false));
+        return new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null)
+                .with(new Presence(incarnation, heard, true, false));
     }
 
     private static List<Long> dialed(PeerFixture server) {

@@ -178,7 +178,8 @@ class ForeignPeersTest {
                 };
 
         server.claims(2, PeerState.LOOKING, 3, voted, claim);
-        assertThat(server.toldTo(3).contains("LOOKING (3, (1," + counter + "), 1)")).isEqualTo(counter == 4);
+        assertThat(server.toldTo(3).contains("LOOKING (3, (1," + counter + "), 1)"))
+                .isEqualTo(counter == 4);
         if (claim == null) {
             server.looks(3, 3, voted, 1); // only its own vote shows the history of a ZooKeeper server
         }

@@ -62,7 +62,9 @@ class IdentityCrashTest {
     private static PeerFixture takesFork(MemoryDisk disk) {
         PeerFixture one = new PeerFixture(1, 3, disk);
         ScriptedLeader leader = findsLeader(one, FORK, START).leaderInfo(3, FORK);
-        leader.snap(START, MemoryDisk.tree(List.of(entry(1, 1), entry(1, 2), entry(2, 1)))).newLeader(3).upToDate();
+        leader.snap(START, MemoryDisk.tree(List.of(entry(1, 1), entry(1, 2), entry(2, 1))))
+                .newLeader(3)
+                .upToDate();
         assertThat(one.status().isServing()).isTrue();
         return one;
     }
@@ -117,14 +119,20 @@ class IdentityCrashTest {
     @Test
     void aFollowerStoresTheProvenanceThenTheHistoryAndThenTheEpoch() {
         assertThat(writesOf(takesFork(diskOf(1, ALL))))
-                .containsExactly("StoreAcceptedEpoch", "StoreAdmissions", "StoreEnsembleId", "InstallSnapshot", "StoreCurrentEpoch");
+                .containsExactly(
+                        "StoreAcceptedEpoch",
+                        "StoreAdmissions",
+                        "StoreEnsembleId",
+                        "InstallSnapshot",
+                        "StoreCurrentEpoch");
     }
 
     /** Two such servers could otherwise elect each other, and replace the writes of the fork. */
     @Test
     void aFormerPeerHasTheIdOfAForkOnlyTogetherWithItsWrites() {
         assertThat(afterCrashes(diskOf(1, ALL), IdentityCrashTest::takesFork))
-                .allSatisfy(server -> assertThat(lastOf(server).ensemble()).isEqualTo(server.hasApplied(START) ? OTHER : ID));
+                .allSatisfy(server ->
+                        assertThat(lastOf(server).ensemble()).isEqualTo(server.hasApplied(START) ? OTHER : ID));
     }
 
     @ParameterizedTest
@@ -144,7 +152,8 @@ class IdentityCrashTest {
         assertThat(afterCrashes(new MemoryDisk(), disk -> restart(disk).leadsWith(2)))
                 .allSatisfy(server -> {
                     Admissions known = lastOf(server).provenance().admissions();
-                    assertThat(known.isNew(new ServerId(2), 7)).isEqualTo(server.disk().currentEpoch() == 0);
+                    assertThat(known.isNew(new ServerId(2), 7))
+                            .isEqualTo(server.disk().currentEpoch() == 0);
                     assertThat(known.isNew(new ServerId(3), 7)).isTrue();
                 });
     }
@@ -175,21 +184,27 @@ class IdentityCrashTest {
                 .newLeader(2);
 
         assertThat(afterCrashes(promised, joins))
-                .allSatisfy(server -> assertThat(hears(server, 2, ALL, START).toldTo(2)).endsWith("LOOKING (2, (2,1), 2)"));
+                .allSatisfy(server ->
+                        assertThat(hears(server, 2, ALL, START).toldTo(2)).endsWith("LOOKING (2, (2,1), 2)"));
     }
 
     @Test
     void aRestartedMemberStoresOnlyItsEpochs() {
         PeerFixture one = restart(diskOf(1, ALL));
 
-        findsLeader(one, ALL, SHARED).leaderInfo(2, ALL).diff(SHARED).newLeader(2).upToDate();
+        findsLeader(one, ALL, SHARED)
+                .leaderInfo(2, ALL)
+                .diff(SHARED)
+                .newLeader(2)
+                .upToDate();
 
         assertThat(writesOf(one)).containsExactly("StoreAcceptedEpoch", "StoreCurrentEpoch");
     }
 
     @Test
     void theRecordOfAnotherIdIsIgnored() {
-        assertThat(lastOf(restart(diskOf(1, ALL).ofEnsemble(OTHER))).provenance()).isEqualTo(Provenance.unrecorded(OTHER));
+        assertThat(lastOf(restart(diskOf(1, ALL).ofEnsemble(OTHER))).provenance())
+                .isEqualTo(Provenance.unrecorded(OTHER));
     }
 
     @ParameterizedTest
@@ -198,7 +213,8 @@ class IdentityCrashTest {
         MemoryDisk disk = new MemoryDisk().log(entries(recovered, 1, 1)).epochs(current, current);
         disk.ofEnsemble(recovered == 0 ? ID : EnsembleId.ofRecovery(recovered, 42));
 
-        assertThat(lastOf(restart(disk)).provenance().admissions().isNew(new ServerId(2), 7)).isEqualTo(isNew);
+        assertThat(lastOf(restart(disk)).provenance().admissions().isNew(new ServerId(2), 7))
+                .isEqualTo(isNew);
     }
 
     @Test
@@ -210,6 +226,7 @@ class IdentityCrashTest {
         one.disk().damaged(null);
         one.step(new Event.RepairApplied(new ServerId(2), null));
 
-        assertThat(lastOf(one).stored()).isEqualTo(lastOf(restart(wroteAlone(Kind.STANDALONE))).stored());
+        assertThat(lastOf(one).stored())
+                .isEqualTo(lastOf(restart(wroteAlone(Kind.STANDALONE))).stored());
     }
 }

@@ -40,7 +40,9 @@ class LeaderAdmissionsTest {
     }
 
     private static ScriptedLearner joins(PeerFixture leader, long sid) {
-        return leader.learner(sid).identifiedBy(leader.disk().ensemble(), directoryOf(sid)).synchronizes(1, 1, LAST);
+        return leader.learner(sid)
+                .identifiedBy(leader.disk().ensemble(), directoryOf(sid))
+                .synchronizes(1, 1, LAST);
     }
 
     private static ScriptedLearner empty(PeerFixture leader, long sid, long directory) {
@@ -69,7 +71,8 @@ class LeaderAdmissionsTest {
         ScriptedLearner one = empty(three, 1, directoryOf(1)).followerInfo(0);
         three.forget().holdStorage();
 
-        assertThat(one.ackEpoch(0, Zxid.ZERO).readsAll().got().contains("NEWLEADER (2,0)")).isEqualTo(!phase.equals("broadcast"));
+        assertThat(one.ackEpoch(0, Zxid.ZERO).readsAll().got().contains("NEWLEADER (2,0)"))
+                .isEqualTo(!phase.equals("broadcast"));
         assertThat(three.stored(1).disk().record().provenance()).isEqualTo(ALL);
         three.stored();
         assertThat(one.readsAll().got()).containsSubsequence("PROVENANCE (0,0)", "NEWLEADER (2,0)");
@@ -91,7 +94,10 @@ class LeaderAdmissionsTest {
     @Test
     void aFollowerReceivesTheAdmissionsThatItMissedWhileItSynchronized() {
         PeerFixture three = leader(WITHOUT_ONE);
-        ScriptedLearner two = three.learner(2).identifiedBy(ID, directoryOf(2)).followerInfo(1).ackEpoch(1, LAST);
+        ScriptedLearner two = three.learner(2)
+                .identifiedBy(ID, directoryOf(2))
+                .followerInfo(1)
+                .ackEpoch(1, LAST);
         joins(three, 1);
 
         assertThat(changesOf(two.ackNewLeader())).containsExactly(ALL);
@@ -107,7 +113,8 @@ class LeaderAdmissionsTest {
 
         assertThat(offeredTo(two).provenance()).isNull();
         assertThat(two.got()).noneMatch(packet -> packet.startsWith("PROVENANCE") || packet.startsWith("ENSEMBLEID"));
-        assertThat(three.disk().record().provenance().admissions().directories()).containsEntry(new ServerId(2), Admissions.UNKNOWN);
+        assertThat(three.disk().record().provenance().admissions().directories())
+                .containsEntry(new ServerId(2), Admissions.UNKNOWN);
     }
 
     @Test
@@ -121,7 +128,9 @@ class LeaderAdmissionsTest {
 
         EnsembleId id = three.disk().ensemble();
         assertThat(id.isKnown()).isTrue();
-        assertThat(earlier.packets(PacketType.ENSEMBLEID)).map(QuorumPacket::zxid).containsExactly(id.value());
+        assertThat(earlier.packets(PacketType.ENSEMBLEID))
+                .map(QuorumPacket::zxid)
+                .containsExactly(id.value());
         assertThat(changesOf(one)).map(Provenance::ensemble).endsWith(id);
     }
 
@@ -147,7 +156,10 @@ class LeaderAdmissionsTest {
     @Test
     void theVotersAreRecordedOnlyOnceAQuorumHasTheHistory() {
         PeerFixture three = leader(ensembleOf(2, 1, 2, 3));
-        ScriptedLearner two = three.learner(2).identifiedBy(ID, directoryOf(2)).followerInfo(1).ackEpoch(1, LAST);
+        ScriptedLearner two = three.learner(2)
+                .identifiedBy(ID, directoryOf(2))
+                .followerInfo(1)
+                .ackEpoch(1, LAST);
         assertThat(writesOf(three)).doesNotContain("StoreAdmissions");
 
         assertThat(changesOf(two.ackNewLeader())).containsExactly(ALL);
@@ -170,7 +182,10 @@ class LeaderAdmissionsTest {
         joins(three, 2);
         ScriptedLearner four = empty(three, 4, directoryOf(4));
 
-        assertThat((observes ? four.ofObservers() : four).synchronizes(0, 0, Zxid.ZERO).got()).contains("UPTODATE");
+        assertThat((observes ? four.ofObservers() : four)
+                        .synchronizes(0, 0, Zxid.ZERO)
+                        .got())
+                .contains("UPTODATE");
         assertThat(three.disk().record().provenance()).isEqualTo(observes ? ALL : ensembleOf(3, 1, 2, 3, 4));
     }
 
@@ -180,7 +195,8 @@ class LeaderAdmissionsTest {
         PeerFixture three = leader(ALL);
         joins(three, 2);
 
-        assertThat(empty(three, 1, directory).synchronizes(0, 0, Zxid.ZERO).got()).anyMatch(packet -> packet.startsWith(method));
+        assertThat(empty(three, 1, directory).synchronizes(0, 0, Zxid.ZERO).got())
+                .anyMatch(packet -> packet.startsWith(method));
         assertThat(three.disk().record().provenance()).isEqualTo(ALL);
     }
 
@@ -195,21 +211,30 @@ class LeaderAdmissionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anEmptyZooKeeperServerCompletesAQuorumOnlyIfItIsNew(boolean isNew) {
-        ScriptedLearner one = leader(isNew ? WITHOUT_ONE : ALL).learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        ScriptedLearner one =
+                leader(isNew ? WITHOUT_ONE : ALL).learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
 
         assertThat(one.readsAll().got().contains("NEWLEADER (2,0)")).isEqualTo(isNew);
     }
 
     @Test
     void aLearnerOfAnotherEnsembleIsDropped() {
-        assertThat(leader(ALL).learner(1).identifiedBy(OTHER, 7L).followerInfo(1).got()).containsExactly("CLOSED");
+        assertThat(leader(ALL)
+                        .learner(1)
+                        .identifiedBy(OTHER, 7L)
+                        .followerInfo(1)
+                        .got())
+                .containsExactly("CLOSED");
     }
 
     @Test
     void anEmptyLearnerMayHavePromisedAnEpochBeforeARecovery() {
         MemoryDisk disk = new MemoryDisk().epochs(5, 5).log(entries(5, 1, 1)).ofEnsemble(EnsembleId.ofRecovery(5, 42));
 
-        assertThat(empty(new PeerFixture(3, 3, disk).elected(), 1, 7).followerInfo(2).got()).containsExactly("LEADERINFO (6,0)");
+        assertThat(empty(new PeerFixture(3, 3, disk).elected(), 1, 7)
+                        .followerInfo(2)
+                        .got())
+                .containsExactly("LEADERINFO (6,0)");
     }
 
     @ParameterizedTest
@@ -243,7 +268,8 @@ class LeaderAdmissionsTest {
     void anAddedVoterIsFilledByASnapshot() {
         PeerFixture two = new PeerFixture(2, 3, diskOf(2, ensembleOf(2, 1, 2))).elected();
 
-        assertThat(empty(two, 3, directoryOf(3)).synchronizes(0, 0, Zxid.ZERO).got()).contains("piece", "UPTODATE");
+        assertThat(empty(two, 3, directoryOf(3)).synchronizes(0, 0, Zxid.ZERO).got())
+                .contains("piece", "UPTODATE");
     }
 
     @ParameterizedTest
@@ -252,7 +278,11 @@ class LeaderAdmissionsTest {
         PeerFixture three = leader(WITHOUT_ONE);
         three.claims(2, PeerState.LOOKING, 3, LAST, Claims.to(three, isOwn ? ALL : ALL.with(OTHER), LAST));
 
-        assertThat(three.learner(2).identifiedBy(EnsembleId.NONE, directoryOf(2)).synchronizes(1, 1, LAST).got()).contains("UPTODATE");
+        assertThat(three.learner(2)
+                        .identifiedBy(EnsembleId.NONE, directoryOf(2))
+                        .synchronizes(1, 1, LAST)
+                        .got())
+                .contains("UPTODATE");
         assertThat(three.disk().record().provenance()).isEqualTo(isOwn ? ALL : WITHOUT_ONE);
     }
 
@@ -261,7 +291,13 @@ class LeaderAdmissionsTest {
         PeerFixture alone = new PeerFixture(1, 1, diskOf(1, ALL)).looks(2, 2, Zxid.ZERO, 0);
         EnsembleId claimed = Claims.lastOf(alone).ensemble();
 
-        assertThat(alone.learner(3).identifiedBy(ID, directoryOf(3)).followerInfo(1).got()).containsExactly("CLOSED");
-        assertThat(offeredTo(empty(alone, 2, 7).followerInfo(0)).ensemble()).isEqualTo(claimed).isNotEqualTo(ID);
+        assertThat(alone.learner(3)
+                        .identifiedBy(ID, directoryOf(3))
+                        .followerInfo(1)
+                        .got())
+                .containsExactly("CLOSED");
+        assertThat(offeredTo(empty(alone, 2, 7).followerInfo(0)).ensemble())
+                .isEqualTo(claimed)
+                .isNotEqualTo(ID);
     }
 }

@@ -157,14 +157,8 @@ public final class MemoryDisk {
         loader.snapshotStarted(snapshotZxid);
         snapshot.forEach(loader::snapshotPiece);
         log.stream().filter(e -> e.zxid().isAfter(snapshotZxid)).forEach(loader::logEntry);
-        loader.finished(new StoredState(
-                acceptedEpoch,
-                currentEpoch,
-                isTrusted,
-                ensemble,
-                null,
-                KeeperMembers.NONE,
-                origin));
+        loader.finished(
+                new StoredState(acceptedEpoch, currentEpoch, isTrusted, ensemble, null, KeeperMembers.NONE, origin));
         return loader.recovered();
     }
 

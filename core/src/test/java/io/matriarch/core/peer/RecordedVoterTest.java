@@ -43,7 +43,9 @@ class RecordedVoterTest {
     }
 
     private static List<Long> awaited(PeerFixture server) {
-        return server.status().integrity().awaitedVoters().stream().map(ServerId::value).toList();
+        return server.status().integrity().awaitedVoters().stream()
+                .map(ServerId::value)
+                .toList();
     }
 
     @ParameterizedTest
@@ -67,7 +69,10 @@ class RecordedVoterTest {
 
     @Test
     void aMemberWithoutARecordReportsNoDirectory() {
-        assertThat(findsLeader(PeerFixture.withHistory(1, 3), ALL, LAST).greeting().directory()).isEqualTo(Admissions.UNKNOWN);
+        assertThat(findsLeader(PeerFixture.withHistory(1, 3), ALL, LAST)
+                        .greeting()
+                        .directory())
+                .isEqualTo(Admissions.UNKNOWN);
     }
 
     @Test
@@ -76,12 +81,15 @@ class RecordedVoterTest {
         assertThat(awaited(five)).containsExactly(2L, 3L);
 
         assertThat(awaited(hears(five, 2, ALL, LAST))).isEmpty();
-        assertThat(hears(five, 1, ALL, z(1, 9)).toldTo(2)).doesNotContain("LOOKING (2, (1,2), 1)").endsWith("LOOKING (1, (1,9), 1)");
+        assertThat(hears(five, 1, ALL, z(1, 9)).toldTo(2))
+                .doesNotContain("LOOKING (2, (1,2), 1)")
+                .endsWith("LOOKING (1, (1,9), 1)");
     }
 
     @Test
     void oneOfTwoFormerVotersHasEveryWrite() {
-        assertThat(hears(new PeerFixture(3, 3), 1, ensembleOf(2, 1, 2), LAST).toldTo(1)).endsWith("LOOKING (1, (1,2), 1)");
+        assertThat(hears(new PeerFixture(3, 3), 1, ensembleOf(2, 1, 2), LAST).toldTo(1))
+                .endsWith("LOOKING (1, (1,2), 1)");
     }
 
     @Test
@@ -108,7 +116,10 @@ class RecordedVoterTest {
     @ParameterizedTest
     @CsvSource({"1, 1, true", "2, 1, true", "2, 2, true", "3, 1, false", "2, 3, false"})
     void aFormerPeerVotesForAForkOnlyIfItIsAPrefixWithoutALaterEpoch(int counter, int epoch, boolean votes) {
-        MemoryDisk disk = new MemoryDisk().log(entries(1, 1, counter)).epochs(epoch, epoch).ofEnsemble(ID);
+        MemoryDisk disk = new MemoryDisk()
+                .log(entries(1, 1, counter))
+                .epochs(epoch, epoch)
+                .ofEnsemble(ID);
         PeerFixture one = hears(new PeerFixture(1, 3, disk), 2, FORK, z(2, 1));
 
         assertThat(one.toldTo(2).contains("LOOKING (2, (2,1), 2)")).isEqualTo(votes);
@@ -133,7 +144,8 @@ class RecordedVoterTest {
         PeerFixture one = member();
         findsLeader(one, ALL, LAST).leaderInfo(2, ALL).diff(LAST).newLeader(2).upToDate();
 
-        assertThat(hears(one, 2, FORK, z(2, 1)).status().integrity().foreignPeers()).containsValue(OTHER);
+        assertThat(hears(one, 2, FORK, z(2, 1)).status().integrity().foreignPeers())
+                .containsValue(OTHER);
         assertThat(one.status().isServing()).isTrue();
     }
 
@@ -141,7 +153,10 @@ class RecordedVoterTest {
     void aFollowerStoresAChangeOnlyOnceItHasTheLeadersHistory() {
         Provenance before = ensembleOf(3, 1, 3);
         PeerFixture one = new PeerFixture(1, 3, diskOf(1, before));
-        ScriptedLeader leader = findsLeader(one, before, LAST).leaderInfo(2, before).announces(ALL).diff(LAST);
+        ScriptedLeader leader = findsLeader(one, before, LAST)
+                .leaderInfo(2, before)
+                .announces(ALL)
+                .diff(LAST);
         assertThat(one.disk().record().provenance()).isEqualTo(before);
 
         leader.newLeader(2);
@@ -154,7 +169,11 @@ class RecordedVoterTest {
     @Test
     void aFollowerStoresAChangeBeforeTheNextProposal() {
         PeerFixture one = member();
-        ScriptedLeader leader = findsLeader(one, ALL, LAST).leaderInfo(2, ALL).diff(LAST).newLeader(2).upToDate();
+        ScriptedLeader leader = findsLeader(one, ALL, LAST)
+                .leaderInfo(2, ALL)
+                .diff(LAST)
+                .newLeader(2)
+                .upToDate();
         one.forget();
 
         leader.announces(ensembleOf(3, 4)).proposes(entry(2, 1));
@@ -176,7 +195,10 @@ class RecordedVoterTest {
     void aMalformedRecordClosesTheConnection() {
         PeerFixture one = member();
 
-        assertThat(one.follows(3, 2).sends(PacketType.PROVENANCE, Zxid.ZERO, Bytes.EMPTY).got()).endsWith("CLOSED");
+        assertThat(one.follows(3, 2)
+                        .sends(PacketType.PROVENANCE, Zxid.ZERO, Bytes.EMPTY)
+                        .got())
+                .endsWith("CLOSED");
         assertThat(writesOf(one)).isEmpty();
     }
 
@@ -185,7 +207,8 @@ class RecordedVoterTest {
         PeerFixture one = new PeerFixture(1, 3, diskOf(1, ensembleOf(3, 1, 3)));
         one.follows(3, 2);
 
-        assertThat(lastOf(one.crashAndRestart()).provenance().admissions().isNew(new ServerId(2), 7)).isFalse();
+        assertThat(lastOf(one.crashAndRestart()).provenance().admissions().isNew(new ServerId(2), 7))
+                .isFalse();
     }
 
     @ParameterizedTest

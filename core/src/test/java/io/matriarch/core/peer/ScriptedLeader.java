@@ -75,8 +75,8 @@ public final class ScriptedLeader {
 
     /** The LEADERINFO of a leader that records admissions. */
     public ScriptedLeader leaderInfo(long epoch, Provenance provenance) {
-        LeaderInfo info =
-                new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.IDENTIFIES, provenance.ensemble(), provenance);
+        LeaderInfo info = new LeaderInfo(
+                LearnerInfo.PROTOCOL_VERSION, Capabilities.IDENTIFIES, provenance.ensemble(), provenance);
         return sends(PacketType.LEADERINFO, Zxid.of(epoch, 0), info.encode());
     }
 

@@ -139,8 +139,8 @@ public final class ScriptedLearner {
     }
 
     public ScriptedLearner followerInfo(long acceptedEpoch, long configVersion) {
-        LearnerInfo info =
-                new LearnerInfo(new ServerId(sid), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble, directory);
+        LearnerInfo info = new LearnerInfo(
+                new ServerId(sid), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble, directory);
         return sends(infoType, Zxid.of(acceptedEpoch, 0), info.encode());
     }
 

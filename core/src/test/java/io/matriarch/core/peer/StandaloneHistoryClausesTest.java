@@ -139,7 +139,8 @@ class StandaloneHistoryClausesTest {
 
         one.claims(2, PeerState.LOOKING, 1, z(2, 1), prefix).afterMillis(500);
 
-        assertThat(one.learner(2).withoutEnsembleId().synchronizes(1, 1, SHARED).got()).contains("piece", "UPTODATE");
+        assertThat(one.learner(2).withoutEnsembleId().synchronizes(1, 1, SHARED).got())
+                .contains("piece", "UPTODATE");
     }
 
     /** The peer already votes for this server, so only its claim shows that it has another transaction 0x200000001. */
@@ -465,7 +466,8 @@ class StandaloneHistoryClausesTest {
     void anInterruptedLeaderRefusesAHistoryWithoutItsWrites(long epoch) {
         PeerFixture one = interruptedLeader().hearsOf(3, 5);
         HistoryClaim former = Claims.to(one, Provenance.unrecorded(FORMER), Zxid.of(epoch, 1));
-        one.claims(3, PeerState.LEADING, 3, former.verified(), former).claims(2, PeerState.FOLLOWING, 3, former.verified(), former);
+        one.claims(3, PeerState.LEADING, 3, former.verified(), former)
+                .claims(2, PeerState.FOLLOWING, 3, former.verified(), former);
 
         assertThat(one.disk().last()).isEqualTo(Zxid.of(2, 1));
         assertThat(one.status().integrity().foreignPeers()).hasSize(2);
@@ -525,8 +527,7 @@ class StandaloneHistoryClausesTest {
         long incarnation = incarnationOf(one);
         respondsInEachRound(one, 2, grown(incarnation));
 
-        HistoryClaim restarted =
-                Claims.to(one, Claims.ensembleOf(3, 2, 3).with(OTHER), SHARED);
+        HistoryClaim restarted = Claims.to(one, Claims.ensembleOf(3, 2, 3).with(OTHER), SHARED);
         respondsInEachRound(one, 2, restarted);
         assertThat(one.status().integrity().isEmptyMember()).isFalse();
 
@@ -536,7 +537,9 @@ class StandaloneHistoryClausesTest {
 
     @Test
     void anInterruptedLeaderOmitsItsIdForALeaderThatCouldAdoptIt() {
-        PeerFixture one = interruptedLeader().says(3, PeerState.LEADING, 3, z(2, 1), 5).says(2, PeerState.FOLLOWING, 3, z(2, 1), 5);
+        PeerFixture one = interruptedLeader()
+                .says(3, PeerState.LEADING, 3, z(2, 1), 5)
+                .says(2, PeerState.FOLLOWING, 3, z(2, 1), 5);
 
         assertThat(one.dialed().accepts().greeting().ensemble()).isEqualTo(EnsembleId.NONE);
     }

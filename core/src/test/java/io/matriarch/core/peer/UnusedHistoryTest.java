@@ -123,7 +123,8 @@ class UnusedHistoryTest {
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 0"})
     void aBlankStandaloneHistoryLosesItsEpochOnlyIfThereAreOtherVoters(int voters, long epoch) {
-        PeerFixture one = new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE));
+        PeerFixture one =
+                new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE));
 
         assertThat(one.disk().currentEpoch()).isEqualTo(epoch);
     }
@@ -161,7 +162,8 @@ class UnusedHistoryTest {
     /** A server with znodes must restart to lose them, which closes its connection. */
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void foreignDataThatWasReportedBeforeTheServerLastServedCountsOnlyWhileConnected(boolean isInvited, boolean isConnected) {
+    void foreignDataThatWasReportedBeforeTheServerLastServedCountsOnlyWhileConnected(
+            boolean isInvited, boolean isConnected) {
         HistoryClaim claim = isInvited ? INVITING : FOREIGN;
         PeerFixture one = new PeerFixture(1, 5, unused());
         ScriptedLeader leader = synchronizes(one);
@@ -197,7 +199,8 @@ class UnusedHistoryTest {
         PeerFixture one = hears(hears(new PeerFixture(1, 3, unused()), 3, BARE), 2, INVITING);
         HistoryClaim invitation =
                 INVITING.with(new Presence(0, lastPresence(one).incarnation(), true, true));
-        HistoryClaim empty = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null).with(new Presence(7, 0, true, false));
+        HistoryClaim empty =
+                new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null).with(new Presence(7, 0, true, false));
         hears(hears(hears(one, 3, empty), 2, invitation), 2, invitation).afterMillis(500);
         one.dialed()
                 .accepts()
@@ -213,8 +216,12 @@ class UnusedHistoryTest {
     @Test
     void aVoteFromBeforeTheDiscardIsNotThatOfAWitness() {
         PeerFixture one = new PeerFixture(1, 3, withDeletedZnode().marked(STANDALONE)).looks(2, 2, LAST, 1);
-        assertThat(one.status().integrity().awaitedVoters()).map(ServerId::value).containsExactly(2L, 3L);
+        assertThat(one.status().integrity().awaitedVoters())
+                .map(ServerId::value)
+                .containsExactly(2L, 3L);
 
-        assertThat(one.looks(2, 2, LAST, 1).status().integrity().awaitedVoters()).map(ServerId::value).containsExactly(3L);
+        assertThat(one.looks(2, 2, LAST, 1).status().integrity().awaitedVoters())
+                .map(ServerId::value)
+                .containsExactly(3L);
     }
 }

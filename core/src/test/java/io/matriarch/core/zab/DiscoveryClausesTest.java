@@ -224,7 +224,8 @@ class DiscoveryClausesTest {
         leader.holdStorage();
         one.ackEpoch(1, z(1, 14)).ackNewLeader();
         two.ackEpoch(1, z(1, 14)).ackNewLeader();
-        assertThat(leader.unstored()).hasExactlyElementsOfTypes(Effect.StoreAdmissions.class, Effect.StoreCurrentEpoch.class);
+        assertThat(leader.unstored())
+                .hasExactlyElementsOfTypes(Effect.StoreAdmissions.class, Effect.StoreCurrentEpoch.class);
         assertThat(two.got()).endsWith("NEWLEADER (2,0)");
         assertThat(leader.status().isServing())
                 .as("a quorum without the leader")

@@ -1,8 +1,5 @@
 package io.matriarch.sim.check;
 
-import io.matriarch.wire.Zxid;
-import io.matriarch.wire.ServerId;
-import io.matriarch.wire.Admissions;
 import static io.matriarch.sim.check.InvariantViolation.require;
 
 import io.matriarch.core.peer.PeerStatus;
@@ -15,8 +12,11 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
+import io.matriarch.wire.Admissions;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
@@ -55,8 +55,8 @@ public final class ServerChecks {
 
     private boolean isDiskNew;
 
-/** The record on this server's disk. */
-private Admissions admissions = Admissions.UNRECORDED;
+    /** The record on this server's disk. */
+    private Admissions admissions = Admissions.UNRECORDED;
 
     private boolean mayBeDamaged;
     /** Whether the log can lag behind the served state, as on an observer that keeps transactions only in memory. */
@@ -145,8 +145,10 @@ private Admissions admissions = Admissions.UNRECORDED;
         isDiskNew = true;
     }
 
-/** Returns false if this server would take {@code other} for new after the loss of its disk, which the fault model excludes. */
-public boolean knowsOf(int other) { return !admissions.isNew(new ServerId(other), Admissions.UNKNOWN); }
+    /** Returns false if this server would take {@code other} for new after the loss of its disk, which the fault model excludes. */
+    public boolean knowsOf(int other) {
+        return !admissions.isNew(new ServerId(other), Admissions.UNKNOWN);
+    }
 
     /** Files were corrupted or deleted while no process ran. */
     public void filesDamaged() {
@@ -229,8 +231,10 @@ public boolean knowsOf(int other) { return !admissions.isNew(new ServerId(other)
     // --- storage -----------------------------------------------------------------------------------------------------
 
     public void begun(Effect.StorageEffect effect) {
-        boolean leavesBlankHistory = effect instanceof Effect.StoreCurrentEpoch store && store.epoch() == 0 && new Zxid(log.lastForced()).counter() == 0;
-if (effect instanceof Effect.DiscardHistory || leavesBlankHistory) {
+        boolean leavesBlankHistory = effect instanceof Effect.StoreCurrentEpoch store
+                && store.epoch() == 0
+                && new Zxid(log.lastForced()).counter() == 0;
+        if (effect instanceof Effect.DiscardHistory || leavesBlankHistory) {
             epochs.historyDiscarded();
         }
         log.begun(effect);
@@ -238,7 +242,9 @@ if (effect instanceof Effect.DiscardHistory || leavesBlankHistory) {
 
     public void done(Effect.StorageEffect effect) {
         log.done(effect);
-if (effect instanceof Effect.StoreAdmissions store) { admissions = store.record().provenance().admissions(); }
+        if (effect instanceof Effect.StoreAdmissions store) {
+            admissions = store.record().provenance().admissions();
+        }
         if (isDiskNew
                 && (effect instanceof Effect.StoreCurrentEpoch
                         || (mayDiskLag && effect instanceof Effect.InstallSnapshot))) {

@@ -160,7 +160,6 @@ public final class VoteChecks {
         return vote.zxid().counter() == 0 && zxid > log.lastForced() && Zxids.epoch(zxid) <= epochs.current();
     }
 
-
     /** Records that this voter connected as a follower, which overrides its earlier notifications. */
     void joined(int voter) {
         followers.add(voter);

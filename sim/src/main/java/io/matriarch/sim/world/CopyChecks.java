@@ -66,7 +66,8 @@ final class CopyChecks {
             Bytes durable = earlier.contains(path) ? null : disk.durableContent(path);
             StoredFile file = StoredFile.at(path);
             // A renamed log can differ from its durable content in the preallocated end.
-            if (durable != null && (file.name().startsWith("aside.") || Objects.equals(durable, disk.seenContent(path)))) {
+            if (durable != null
+                    && (file.name().startsWith("aside.") || Objects.equals(durable, disk.seenContent(path)))) {
                 missing.remove(file.name(), durable);
                 if (file.name().contains("log.")) {
                     records(file, after).forEach(missing::remove);

@@ -46,7 +46,9 @@ final class ScenarioExpectations {
                 yield holdsOn(line, host -> paths.stream().allMatch(path -> isInCopy(host, path)));
             }
             case "alert" ->
-                holdsOn(line, host -> !host.peer().status().integrity().warnings().isEmpty());
+                holdsOn(
+                        line,
+                        host -> !host.peer().status().integrity().warnings().isEmpty());
             default -> throw line.invalid("expected serving, sync, all, none, copy or alert");
         };
     }

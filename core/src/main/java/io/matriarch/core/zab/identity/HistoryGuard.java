@@ -199,7 +199,9 @@ public final class HistoryGuard {
         PeerClaim claim = peers.get(peer);
         return claim == null
                 || own().isBlank()
-                || (own().isUnused() ? claim.holding().content() == Content.ZNODES : claim.holding().isUnused());
+                || (own().isUnused()
+                        ? claim.holding().content() == Content.ZNODES
+                        : claim.holding().isUnused());
     }
 
     /** Whether this server must leave its role and then call {@link #startOver}. */
@@ -250,14 +252,15 @@ public final class HistoryGuard {
         }
     }
 
-/** Admits a follower, and the voters that it knows of, which may have joined while this leader was away. */
-public void admit(ServerId voter, long directory) {
-Admissions known = provenance().admissions().admit(voter, directory);
-PeerClaim claim = peers.get(voter);
-if (claim != null && !claim.holding().provenance().conflictsWith(provenance())) {
- known = known.including(claim.holding().provenance().admissions().directories()); }
-stored.store(provenance().with(known));
-}
+    /** Admits a follower, and the voters that it knows of, which may have joined while this leader was away. */
+    public void admit(ServerId voter, long directory) {
+        Admissions known = provenance().admissions().admit(voter, directory);
+        PeerClaim claim = peers.get(voter);
+        if (claim != null && !claim.holding().provenance().conflictsWith(provenance())) {
+            known = known.including(claim.holding().provenance().admissions().directories());
+        }
+        stored.store(provenance().with(known));
+    }
 
     /** Records the voters of an established leader, a quorum of which has every write. */
     public void recordVoters(SortedSet<ServerId> voters) {
@@ -324,14 +327,16 @@ stored.store(provenance().with(known));
     }
 
     /** Called before the history of {@code leader} is stored. */
-public void join(ServerId leader, Provenance theirs) {
-if (!state.isEmpty() && own().isBlank() && provenance().conflictsWith(theirs)) {
-// If it stops now, it must return empty. With its old epoch, it would vote as a member of the leader's ensemble.
-epochs.revertCurrent(0); }
-follow(leader, theirs);
-}
+    public void join(ServerId leader, Provenance theirs) {
+        if (!state.isEmpty() && own().isBlank() && provenance().conflictsWith(theirs)) {
+            // If it stops now, it must return empty. With its old epoch, it would vote as a member of the leader's
+            // ensemble.
+            epochs.revertCurrent(0);
+        }
+        follow(leader, theirs);
+    }
 
-/** Takes the provenance of {@code leader}, whenever that changes. */
+    /** Takes the provenance of {@code leader}, whenever that changes. */
     public void follow(ServerId leader, Provenance theirs) {
         // An ID outlives a leader without one, unless it was not earned by data or was based on a guess.
         boolean keepsId = !theirs.ensemble().isKnown() && !own().isBlank() && !stored.isGuessed();

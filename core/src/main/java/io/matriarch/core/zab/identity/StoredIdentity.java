@@ -9,7 +9,6 @@ import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
-import io.matriarch.wire.Admissions;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
@@ -73,7 +72,7 @@ final class StoredIdentity {
             long sharedEpoch = isMarked() ? mark.sharedEpoch() : epochs.current();
             // Compat: earlier releases expect NONE for an ensemble of one without former peers.
             boolean hadNoPeers = kind == Kind.ONLY_MEMBER && shared.equals(Zxid.ZERO);
-mark = new StandaloneMark(-1, hadNoPeers ? Zxid.NONE : shared, kind, sharedEpoch);
+            mark = new StandaloneMark(-1, hadNoPeers ? Zxid.NONE : shared, kind, sharedEpoch);
             return HistoryState.ALONE;
         } else if (isOnlyMember(configurations.membership())) {
             unmark();
@@ -92,7 +91,7 @@ mark = new StandaloneMark(-1, hadNoPeers ? Zxid.NONE : shared, kind, sharedEpoch
         } else if (provenance.start().isAfter(last) && !isEmpty()) {
             // It stopped after it stored a new ID, and before it stored the snapshot that belongs to that ID.
             provenance = Provenance.unrecorded(provenance.parent());
-storeId(provenance.ensemble());
+            storeId(provenance.ensemble());
         }
         if (!mark.covers(last) || mark.isGuessed()) {
             return stateOfMember();
@@ -157,9 +156,12 @@ storeId(provenance.ensemble());
         boolean staysRelated = former.recoveryEpoch() > 0 || (former.isKnown() && mark.kind() == Kind.ONLY_MEMBER);
         EnsembleId id = staysRelated ? former.relative((int) hash) : new EnsembleId(hash | 1);
         // An ID that was derived at an earlier start, and never shared, is not the parent.
-boolean isDerived = id.equals(former) || (isMarked() && provenance.start().isAfter(sharedUpTo()));
-Provenance parent = isDerived ? provenance.with(provenance.parent()) : provenance;
-return id.equals(former) && provenance.admissions().isComplete() ? provenance : parent.forked(id, sharedUpTo(), history.lastInTree());
+        boolean isDerived =
+                id.equals(former) || (isMarked() && provenance.start().isAfter(sharedUpTo()));
+        Provenance parent = isDerived ? provenance.with(provenance.parent()) : provenance;
+        return id.equals(former) && provenance.admissions().isComplete()
+                ? provenance
+                : parent.forked(id, sharedUpTo(), history.lastInTree());
     }
 
     private static long mix(long hash, long value) {
@@ -179,9 +181,13 @@ return id.equals(former) && provenance.admissions().isComplete() ? provenance : 
             gate.storeAdmissions(storedRecord);
         }
         storeId(next.ensemble());
-}
+    }
 
-private void storeId(EnsembleId id) { if (!storedId.equals(id)) { storedId = id; gate.storeEnsembleId(id); }
+    private void storeId(EnsembleId id) {
+        if (!storedId.equals(id)) {
+            storedId = id;
+            gate.storeEnsembleId(id);
+        }
     }
 
     /** Starts over after the files were removed with the history. The directory keeps its identity, because it has lost no znode. */

@@ -53,7 +53,9 @@ final class VotingRules {
         return floor.isKnown() ? new Ballot.Restricted(floor) : new Ballot.Free();
     }
 
-private boolean predatesUs(PeerClaim claim) { return claim.holding().provenance().admissions().predates(situation.self()); }
+    private boolean predatesUs(PeerClaim claim) {
+        return claim.holding().provenance().admissions().predates(situation.self());
+    }
 
     private static Set<ServerId> formerVoters(PeerClaim claim) {
         return claim.holding().provenance().admissions().voters();

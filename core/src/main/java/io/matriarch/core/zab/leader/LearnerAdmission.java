@@ -69,7 +69,10 @@ final class LearnerAdmission {
         link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own);
         // A snapshot is installed atomically. After part of a DIFF, a server would vote without writes that it must
         // have.
-        boolean isRestricted = link.directory != null && (link.has(Capabilities.EMPTY) || link.isOfUnknownHistory) && canVote(link) && (!isNew(link) || provenance().admissions().predates(link.sid));
+        boolean isRestricted = link.directory != null
+                && (link.has(Capabilities.EMPTY) || link.isOfUnknownHistory)
+                && canVote(link)
+                && (!isNew(link) || provenance().admissions().predates(link.sid));
         link.oldestForDiff =
                 isRestricted ? zab.history().lastLogged() : provenance().start();
     }

@@ -355,7 +355,7 @@ final class LearnerSynchronization {
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
         zab.guard().join(end.leader(), provenance);
-buffer.installSnapshot();
+        buffer.installSnapshot();
         buffer.logCommitted();
         configurations.see(offered); // if it is older than the pending configuration, that one was abandoned
         epochs.enter(epoch, history);

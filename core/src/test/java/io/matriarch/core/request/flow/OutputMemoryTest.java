@@ -96,7 +96,8 @@ class OutputMemoryTest {
     @Test
     void aWaitingResponseMakesMemoryScarce_andBecomesOverdue() {
         ledger.setHostOutputBytes(16 * sixteenth);
-        assertThat(window.admits(first, new ReadCost(memory.allowanceBytes(), 0, 0))).isTrue();
+        assertThat(window.admits(first, new ReadCost(memory.allowanceBytes(), 0, 0)))
+                .isTrue();
         assertThat(window.admits(first, new ReadCost(2 * sixteenth, 0, 0))).isFalse();
         first.scan(at(0));
         first.scan(at(100));

@@ -119,7 +119,8 @@ class ReadCostEstimatorTest {
         assertThat(cost(new Request.MultiRead(List.of(list, new Request.GetData("/large", false)))))
                 .isEqualTo(new ReadCost(
                         listBytes + 2 * (ReplySize.FIXED_BYTES + ReplySize.RESULT_BYTES), CHILDREN, 50_000));
-        assertThat(cost(new Request.MultiRead(Collections.nCopies(10_000, list))).heapBytes())
+        assertThat(cost(new Request.MultiRead(Collections.nCopies(10_000, list)))
+                        .heapBytes())
                 .isBetween(memory.maxResponseBytes(), memory.maxResponseBytes() + 2 * listBytes);
     }
 

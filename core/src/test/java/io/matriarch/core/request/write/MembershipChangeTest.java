@@ -17,19 +17,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** CLIENT-15: the validation of a reconfig request. Server 2 is not synchronized. */
 class MembershipChangeTest {
-    private final Configuration current = Configuration.parse(
-                    "server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3")
+    private final Configuration current = Configuration.parse("server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3")
             .withVersion(7);
     private final MembershipChange change = new MembershipChange(
             Membership.of(new ServerId(1), current), new ReconfigRules(true, false, 2), sid -> sid.value() != 2);
 
     private int err(@Nullable String joining, @Nullable String leaving, @Nullable String all, long version) {
-        return change.of(new Request.Reconfig(joining, leaving, all, version), 9).err();
+        return change.of(new Request.Reconfig(joining, leaving, all, version), 9)
+                .err();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"server.4", "server.4=d=e:1:2;3", "server.4=d", "server.4=d:1:2", "4=a:1:5;6", "4=a:5:2;6"})
+    @ValueSource(strings = {"server.4", "server.4=d=e:1:2;3", "server.4=d", "server.4=d:1:2", "4=a:1:5;6", "4=a:5:2;6"})
     void aJoiningServerNeedsAClientPortAndItsOwnAddresses(String joining) {
         assertThat(err(joining, null, null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }

@@ -261,7 +261,11 @@ class WriteAdmissionTest {
             log.clear();
 
             assertThat(propose(sessions, op)).isEqualTo(ErrorCode.OPERATION_TIMEOUT);
-            assertThat(log).singleElement().asString().contains("OperationTimeout", "/a?b", "b...").hasSizeLessThan(600);
+            assertThat(log)
+                    .singleElement()
+                    .asString()
+                    .contains("OperationTimeout", "/a?b", "b...")
+                    .hasSizeLessThan(600);
         }
     }
 

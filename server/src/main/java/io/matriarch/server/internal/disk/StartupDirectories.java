@@ -33,7 +33,8 @@ final class StartupDirectories {
         this.id = Files.exists(myid) && !config.isStandalone() ? Bytes.utf8(config.self() + "\n") : null;
         for (Path parent : List.of(config.dataDir(), config.dataLogDir())) {
             for (Path path : List.of(parent, parent.resolve("version-2"))) {
-                boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
+                boolean isPosix =
+                        path.getFileSystem().supportedFileAttributeViews().contains("posix");
                 directories.put(path.toRealPath(), isPosix ? Files.getPosixFilePermissions(path) : Set.of());
                 if (Files.isSymbolicLink(path)) {
                     links.put(path.toAbsolutePath(), Files.readSymbolicLink(path));

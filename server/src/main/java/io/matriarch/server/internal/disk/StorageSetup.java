@@ -38,7 +38,8 @@ public final class StorageSetup {
             return configured;
         }
         return Stream.of(config.dataDir(), config.dataLogDir())
-                .map(directory -> Files.isDirectory(directory.resolve("version-2")) ? directory.resolve("version-2") : directory)
+                .map(directory ->
+                        Files.isDirectory(directory.resolve("version-2")) ? directory.resolve("version-2") : directory)
                 .mapToLong(directory -> DiskUsage.of(directory).sizeBytes() / 100 * COPY_PERCENT_OF_DISK)
                 .filter(bytes -> bytes > 0) // some volumes report no size
                 .reduce(StorageOptions.DEFAULT_COPY_LIMIT_BYTES, Math::min);

@@ -218,7 +218,11 @@ public final class StorageThread {
     /** Takes all submitted effects. Blocks while there is no work. The result is empty if there is only other work, or at shutdown. */
     private List<Effect> take() {
         synchronized (lock) {
-            while (incoming.isEmpty() && background.isEmpty() && chores.isEmpty() && !isStopping && fileChecks.nanosUntilDue() > 0) {
+            while (incoming.isEmpty()
+                    && background.isEmpty()
+                    && chores.isEmpty()
+                    && !isStopping
+                    && fileChecks.nanosUntilDue() > 0) {
                 try {
                     TimeUnit.NANOSECONDS.timedWait(lock, fileChecks.nanosUntilDue());
                 } catch (InterruptedException e) {
