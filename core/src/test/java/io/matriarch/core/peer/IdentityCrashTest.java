@@ -229,4 +229,18 @@ class IdentityCrashTest {
         assertThat(lastOf(one).stored())
                 .isEqualTo(lastOf(restart(wroteAlone(Kind.STANDALONE))).stored());
     }
+
+    @Test
+    void theIdFileMatchesTheClaimAfterEveryCrash() {
+        assertThat(afterCrashes(diskOf(1, ALL), IdentityCrashTest::takesFork))
+                .allSatisfy(server -> assertThat(server.disk().ensemble()).isEqualTo(lastOf(server).ensemble()));
+    }
+
+    @Test
+    void aForkKeepsItsAdmissionsAcrossARestart() {
+        MemoryDisk disk = restart(wroteAlone(Kind.STANDALONE)).disk();
+        disk.recorded(7, disk.record().provenance().with(ALL.admissions()));
+
+        assertThat(lastOf(restart(disk)).provenance().admissions()).isEqualTo(ALL.admissions());
+    }
 }

@@ -12,6 +12,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.Admissions;
 import io.matriarch.wire.EnsembleId;
@@ -124,6 +125,7 @@ class LeaderAdmissionsTest {
         assertThat(three.disk().ensemble()).isEqualTo(EnsembleId.NONE);
 
         ScriptedLearner one = joins(three, 1);
+        assertThat(earlier.packets(PacketType.ENSEMBLEID)).hasSize(1);
         joins(three, 4);
 
         EnsembleId id = three.disk().ensemble();
@@ -299,5 +301,28 @@ class LeaderAdmissionsTest {
         assertThat(offeredTo(empty(alone, 2, 7).followerInfo(0)).ensemble())
                 .isEqualTo(claimed)
                 .isNotEqualTo(ID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false, true", "5, false, false", "5, true, true"})
+    void anAgreedConfigurationEndsTheMarkUnlessTheServerLeftPeersBehind(long version, boolean hadPeers, boolean isMarked) {
+        Configuration only = PeerFixture.configuration(1, 1).withVersion(version);
+        StandaloneMark mark = new StandaloneMark(1, hadPeers ? z(1, 1) : Zxid.NONE, Kind.ONLY_MEMBER);
+        PeerFixture one = PeerFixture.reconfigurable(1, 1, diskOf(1, ALL).configurations(only, only).marked(mark));
+
+        assertThat(one.disk().mark().epoch()).isEqualTo(isMarked ? 2 : -1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void theMarkEndsWhenAFollowerHasTheHistory(long epoch) {
+        StandaloneMark mark = new StandaloneMark(epoch, Zxid.ZERO, Kind.STANDALONE);
+        MemoryDisk disk = new MemoryDisk().log(entries(epoch, 1, 2)).epochs(epoch, epoch).marked(mark);
+        ScriptedLearner one = empty(new PeerFixture(3, 3, disk).elected(), 1, 7).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(disk.mark()).isEqualTo(mark);
+
+        one.ackNewLeader();
+
+        assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
     }
 }
