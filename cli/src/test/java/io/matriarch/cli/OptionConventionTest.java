@@ -36,6 +36,7 @@ class OptionConventionTest {
             "snapshot",
             "ensemble",
             "purge",
+            "set-aside",
             "adopt",
             "bench",
             "soak",
@@ -245,18 +246,18 @@ class OptionConventionTest {
     void helpLauncherAndManual_listEveryCommandInTheSameGroups() throws IOException {
         CommandLine root = Main.commandLine();
         String help = root.getUsageMessage(CommandLine.Help.Ansi.OFF);
-        List<String> outline = outline(between(help, "Commands:", "Examples:"), "(\\S.*):|  (\\w+) .*");
+        List<String> outline = outline(between(help, "Commands:", "Examples:"), "(\\S.*):|  (\\w[\\w-]*) .*");
         assertThat(outline)
                 .startsWith("Get started")
                 .containsOnlyOnceElementsOf(root.getSubcommands().keySet());
 
         String launcher = Files.readString(Path.of("../bin/matriarch"));
-        assertThat(outline(between(launcher, "<< 'END'", "\nEND"), "(\\S.*):|  (\\w+) .*"))
+        assertThat(outline(between(launcher, "<< 'END'", "\nEND"), "(\\S.*):|  (\\w[\\w-]*) .*"))
                 .isEqualTo(outline);
 
         // An installation has no sources or benchmarks.
         String manual = Files.readString(Path.of("../dist/debian/files/matriarch.1"));
-        assertThat(outline(between(manual, ".SH COMMANDS", ".SH"), "\\.SS (.*)|\\.B (\\w+)"))
+        assertThat(outline(between(manual, ".SH COMMANDS", ".SH"), "\\.SS (.*)|\\.B (\\w[\\w-]*)"))
                 .isEqualTo(outline.stream()
                         .filter(entry -> !entry.matches("bench|soak"))
                         .map(entry -> entry.equals("build") ? "prepare" : entry)
