@@ -42,8 +42,11 @@ final class GroundTruth {
         for (int i : ServerSets.members(quorum)) {
             ModelServer voter = state.server(i);
             if (!knowOfLostDisk(state, quorum, voter)) {
-                state.missedInGap |= missing & voter.forgotten;
-                missing &= ~voter.forgotten;
+                // With added servers, a lost disk can leave a whole quorum empty, which looks like a new ensemble.
+                boolean looksNew = voter.isWiped && state.select(quorum, ModelServer::hasEmptyDisk) == quorum;
+                int excused = looksNew ? missing : missing & voter.forgotten;
+                state.missedInGap |= excused;
+                missing &= ~excused;
             }
         }
         state.require(Property.LEADER_HAS_WRITES, missing == 0);

@@ -49,7 +49,7 @@ interface ModelRules {
         return mark.sharedEpoch();
     }
 
-    /** Mirrors {@link HistoryGuard#follow}. */
+    /** Mirrors {@link HistoryGuard#join}. */
     default boolean forgetsEpoch(Holding own, Provenance leader) {
         return own.isBlank() && own.provenance().conflictsWith(leader);
     }
