@@ -49,11 +49,6 @@ interface ModelRules {
         return mark.sharedEpoch();
     }
 
-    /** Mirrors {@link HistoryGuard#join}. */
-    default boolean forgetsEpoch(Holding own, Provenance leader) {
-        return own.isBlank() && own.provenance().conflictsWith(leader);
-    }
-
     /** Mirrors {@code LearnerAdmission.compare}, for a learner without transactions. */
     default boolean needsSnapshot(Admissions known, ServerId learner, long directory) {
         return !known.isNew(learner, directory) || known.predates(learner);

@@ -101,7 +101,8 @@ final class ModelZab {
         if (progress == Progress.ADMISSION) {
             return;
         }
-        if (rules.forgetsEpoch(learner.holding(state.userWrites), leader.provenance)) {
+        // Mirrors HistoryGuard.join.
+        if (learner.log == 0 && learner.provenance.conflictsWith(leader.provenance)) {
             learner.currentEpoch = 0;
         }
         boolean changesId = !learner.provenance.ensemble().equals(leader.provenance.ensemble());

@@ -159,10 +159,11 @@ enum PlantedRuleDefect implements ModelRules {
             return own.isBlank() || !own.provenance().conflictsWith(leader);
         }
     },
-    BLANK_MEMBER_KEEPS_A_FOREIGN_EPOCH(Property.LAST_HOLDER_KEEPS_WRITES, Bounds.of(3, Start.EMPTY, 4, 1).with(WIPE, CRASH)) {
+    BLANK_MEMBER_SUPPORTS_ANY_HISTORY(Property.LEADER_HAS_WRITES, Bounds.of(5, Start.FORMED, 1, 1).withVoters(3).with(GROW, WIPE)) {
         @Override
-        public boolean forgetsEpoch(Holding own, Provenance leader) {
-            return false;
+        public Verdict verdict(Situation s) {
+            Verdict real = Verdict.of(s);
+            return s.own().isBlank() ? new Verdict(real.state(), real.ballot(), real.foreign(), new TreeSet<>(), new TreeSet<>()) : real;
         }
     },
     LEADER_IGNORES_ADMISSIONS_OF_FOLLOWERS(Property.MAJORITY_ELECTS, Bounds.of(3, Start.QUORUM, 1, 0).with(WIPE)) {
