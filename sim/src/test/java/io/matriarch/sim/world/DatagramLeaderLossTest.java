@@ -29,7 +29,7 @@ class DatagramLeaderLossTest {
     @CsvSource({
         "POLLS, 3, 0, 1000, 3000",
         // A poll elects only if the candidate and a quorum all respond within it. A disturbed poll is repeated
-        // after up to 600 ms, so the tail is geometric: the worst of these 40 losses takes 10.5 s.
+        // after up to 600 ms, so the tail is geometric.
         "POLLS, 5, 20, 2500, 12000",
         "DATAGRAMS, 3, 0, 500, 3000",
         "DATAGRAMS, 5, 20, 1500, 10000",

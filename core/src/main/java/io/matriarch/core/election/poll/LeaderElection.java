@@ -63,7 +63,11 @@ public final class LeaderElection extends DatagramElection {
     /** Polls {@code voter}. Returns the fresh xid that the response must echo. */
     int ask(ServerId voter) {
         int xid = random.nextInt();
-        out().emit(new Effect.SendDatagram(voter, new PollDatagram.Question(xid).encode()));
+        ask(voter, xid);
         return xid;
+    }
+
+    void ask(ServerId voter, int xid) {
+        out().emit(new Effect.SendDatagram(voter, new PollDatagram.Question(xid).encode()));
     }
 }

@@ -43,6 +43,9 @@ final class PollingAttempt implements ElectionAttempt {
     /** The end of the current poll, or the start of the next. */
     private long nextNanos;
 
+    /** The time to repeat the open questions of this poll. One lost datagram would otherwise make a candidate look dead. */
+    private long repeatNanos = Long.MAX_VALUE;
+
     private int pauseMillis = FIRST_PAUSE_MILLIS;
 
     PollingAttempt(LeaderElection election, Vote ownVote) {
@@ -66,6 +69,7 @@ final class PollingAttempt implements ElectionAttempt {
     private void poll(Now now) {
         isPolling = true;
         nextNanos = now.plusMillis(ANSWER_MILLIS);
+        repeatNanos = now.plusMillis(ANSWER_MILLIS / 2);
         asked.clear();
         answers.clear();
         for (ServerId voter : verifier.voters()) {
@@ -118,6 +122,10 @@ final class PollingAttempt implements ElectionAttempt {
     public void timePassed(Now now) {
         election.reachability().passedOver().readmitOverdue(now, election.sinceNanos());
         if (!now.isAtOrAfter(nextNanos)) {
+            if (now.isAtOrAfter(repeatNanos)) {
+                repeatNanos = Long.MAX_VALUE;
+                asked.forEach(election::ask);
+            }
             return;
         }
         if (isPolling) {
@@ -129,7 +137,7 @@ final class PollingAttempt implements ElectionAttempt {
 
     @Override
     public long deadlineNanos() {
-        return nextNanos;
+        return Math.min(nextNanos, repeatNanos);
     }
 
     /** Only withdraws this server's candidacy. The next poll reevaluates the votes. */
@@ -153,6 +161,7 @@ final class PollingAttempt implements ElectionAttempt {
 
     private void count(Now now) {
         isPolling = false;
+        repeatNanos = Long.MAX_VALUE;
         nextNanos = now.plusMillis(pauseMillis);
         pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         if (decision != null) {
