@@ -197,6 +197,7 @@ class AlertLinesTest {
         BlockingClient client = new BlockingClient(alone.clientPort(), 10_000);
         create(client, "/test");
         client.ask(new Request.Delete("/test", -1));
+        Files.delete(tested.resolve("version-2/snapshot.0")); // noticed at shutdown
         alone.close();
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
         start(2, members);

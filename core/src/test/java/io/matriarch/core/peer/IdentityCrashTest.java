@@ -233,7 +233,8 @@ class IdentityCrashTest {
     @Test
     void theIdFileMatchesTheClaimAfterEveryCrash() {
         assertThat(afterCrashes(diskOf(1, ALL), IdentityCrashTest::takesFork))
-                .allSatisfy(server -> assertThat(server.disk().ensemble()).isEqualTo(lastOf(server).ensemble()));
+                .allSatisfy(server -> assertThat(server.disk().ensemble())
+                        .isEqualTo(lastOf(server).ensemble()));
     }
 
     @Test

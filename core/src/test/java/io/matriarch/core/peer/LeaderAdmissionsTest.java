@@ -305,10 +305,12 @@ class LeaderAdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"0, false, true", "5, false, false", "5, true, true"})
-    void anAgreedConfigurationEndsTheMarkUnlessTheServerLeftPeersBehind(long version, boolean hadPeers, boolean isMarked) {
+    void anAgreedConfigurationEndsTheMarkUnlessTheServerLeftPeersBehind(
+            long version, boolean hadPeers, boolean isMarked) {
         Configuration only = PeerFixture.configuration(1, 1).withVersion(version);
         StandaloneMark mark = new StandaloneMark(1, hadPeers ? z(1, 1) : Zxid.NONE, Kind.ONLY_MEMBER);
-        PeerFixture one = PeerFixture.reconfigurable(1, 1, diskOf(1, ALL).configurations(only, only).marked(mark));
+        PeerFixture one = PeerFixture.reconfigurable(
+                1, 1, diskOf(1, ALL).configurations(only, only).marked(mark));
 
         assertThat(one.disk().mark().epoch()).isEqualTo(isMarked ? 2 : -1);
     }
@@ -317,8 +319,11 @@ class LeaderAdmissionsTest {
     @ValueSource(longs = {0, 1})
     void theMarkEndsWhenAFollowerHasTheHistory(long epoch) {
         StandaloneMark mark = new StandaloneMark(epoch, Zxid.ZERO, Kind.STANDALONE);
-        MemoryDisk disk = new MemoryDisk().log(entries(epoch, 1, 2)).epochs(epoch, epoch).marked(mark);
-        ScriptedLearner one = empty(new PeerFixture(3, 3, disk).elected(), 1, 7).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        MemoryDisk disk =
+                new MemoryDisk().log(entries(epoch, 1, 2)).epochs(epoch, epoch).marked(mark);
+        ScriptedLearner one = empty(new PeerFixture(3, 3, disk).elected(), 1, 7)
+                .followerInfo(0)
+                .ackEpoch(0, Zxid.ZERO);
         assertThat(disk.mark()).isEqualTo(mark);
 
         one.ackNewLeader();

@@ -23,7 +23,8 @@ final class SyncKeys {
             .lenient()
             .doc("A lagging server is synchronized from the log if it missed at most this fraction of the snapshot"
                     + " size. Otherwise it receives a snapshot."
-                    + " As in ZooKeeper, the first of the log files that it needs does not count.")
+                    + " As in ZooKeeper, the first of the log files that it needs does not count."
+                    + " A connected server that falls behind is fed from the log in any case.")
             .explain(
                     "a lagging server is synchronized from the log if it missed at most {} times the snapshot size,"
                             + " otherwise from a snapshot",

@@ -267,8 +267,11 @@ final class WaitReport {
     private @Nullable String problemOf(ServerId voter) {
         EnsembleId foreign = status.integrity().foreignPeers().get(voter);
         if (foreign != null && foreign.isKnown()) {
-            return "it belongs to another ensemble, " + foreign + ", and this server belongs to "
-                    + status.integrity().ensemble()
+            EnsembleId own = status.integrity().ensemble();
+            return "it belongs to another ensemble, "
+                    + (foreign.conflictsWith(own)
+                            ? foreign + ", and this server belongs to " + own
+                            : "which split from this one when a server lost its disk and was taken for a new one")
                     + "; stop the servers whose data you give up, and run 'matriarch set-aside ZOO_CFG' on each";
         }
         Contact contact = election.with(voter);

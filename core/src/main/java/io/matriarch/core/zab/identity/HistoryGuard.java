@@ -19,7 +19,6 @@ import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -119,7 +118,11 @@ public final class HistoryGuard {
     }
 
     private Verdict verdict() {
-        return Verdict.of(new Situation(state, own(), isServing, isDeclaredNew, membership, peers));
+        return Verdict.of(situation());
+    }
+
+    private Situation situation() {
+        return new Situation(state, own(), isServing, isDeclaredNew, membership, peers);
     }
 
     private void reconsider() {
@@ -185,9 +188,13 @@ public final class HistoryGuard {
     /** The members that have a different history, each with its ensemble ID, if any. */
     public SortedMap<ServerId, EnsembleId> foreign() {
         SortedMap<ServerId, EnsembleId> foreign = new TreeMap<>();
-        Set<ServerId> all = verdict().foreign();
+        if (peers.isEmpty()) {
+            return foreign;
+        }
+        // Every status report calls this, and needs no other part of the verdict.
+        SurvivalRules rules = new SurvivalRules(situation());
         peers.forEach((peer, claim) -> {
-            if (all.contains(peer) && membership.lastSeen().member(peer) != null) {
+            if (rules.isForeign(peer, claim) && membership.lastSeen().member(peer) != null) {
                 foreign.put(peer, claim.holding().provenance().ensemble());
             }
         });

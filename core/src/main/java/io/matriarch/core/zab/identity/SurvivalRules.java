@@ -35,19 +35,28 @@ final class SurvivalRules {
 
     /** Whether this server must not vote for the peer. */
     boolean bars(PeerClaim candidate) {
-        return !own.isBlank() && differs(candidate.holding());
+        return (!own.isBlank() || provesLostDisk(candidate)) && differs(candidate.holding());
+    }
+
+    /** A blank member may have lost writes of such a candidate's history. It joins only after others have elected that candidate. */
+    private boolean provesLostDisk(PeerClaim candidate) {
+        return !candidate.isSettled()
+                && own.provenance()
+                        .admissions()
+                        .conflictsWith(candidate.holding().provenance().admissions());
     }
 
     /** Whether the peer's notification must not count. A vote for a prefix loses anyway, and its sender needs a response. */
     boolean ignores(ServerId peer, PeerClaim claim) {
-        return !own.isBlank()
-                && (isForeign(peer, claim)
-                        || namesUnidentified(claim)
-                        || situation.claims(
-                                claim.candidate(),
-                                named -> bars(named)
-                                        && (claim.isSettled()
-                                                || !named.holding().isPrefixOf(own))));
+        if (own.isBlank()) {
+            return !claim.isSettled() && situation.claims(claim.candidate(), this::bars);
+        }
+        return isForeign(peer, claim)
+                || namesUnidentified(claim)
+                || situation.claims(
+                        claim.candidate(),
+                        named -> bars(named)
+                                && (claim.isSettled() || !named.holding().isPrefixOf(own)));
     }
 
     private boolean differs(Holding theirs) {

@@ -38,7 +38,7 @@ final class VotingRules {
             return new Ballot.Free();
         }
         boolean mayMissWrite = situation.anyVoter(voter -> predatesUs(voter) && lacksWitness(formerVoters(voter)))
-                || (mayBeLost && membership.isQuorumOfEither(voter -> !isWitness(voter)));
+                || (mayBeLost && membership.isQuorumOfEither(voter -> !vouches(voter)));
         List<ServerId> absent = membership.active().voters().stream()
                 .filter(voter -> !hasReported(voter) && membership.active().weight(voter) > 0)
                 .filter(voter -> mayBeLost
@@ -63,7 +63,7 @@ final class VotingRules {
 
     /** Whether some majority of {@code voters} has no witness. */
     private boolean lacksWitness(Set<ServerId> voters) {
-        return 2 * voters.stream().filter(this::isWitness).count() < voters.size();
+        return 2 * voters.stream().filter(this::vouches).count() < voters.size();
     }
 
     /** A pending configuration that only the others know may still need this server's vote. */
@@ -111,6 +111,18 @@ final class VotingRules {
 
     private boolean hasReported(ServerId voter) {
         return voter.equals(situation.self()) || situation.claims(voter, PeerClaim::hasReported);
+    }
+
+    /** A blank member of another history can follow any leader, but says nothing about that leader's writes. */
+    private boolean vouches(ServerId voter) {
+        return situation.claims(voter, claim -> claim.isWitness() && !hasJoinedElsewhere(claim.holding()));
+    }
+
+    private boolean hasJoinedElsewhere(Holding peer) {
+        return peer.isBlank()
+                && situation.anyVoter(other -> peer.provenance()
+                        .admissions()
+                        .conflictsWith(other.holding().provenance().admissions()));
     }
 
     private boolean isWitness(ServerId voter) {

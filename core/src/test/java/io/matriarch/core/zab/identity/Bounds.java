@@ -47,7 +47,11 @@ record Bounds(int servers, int voters, Start start, long budget) {
 
     /** Allows one more of each of {@code steps}. */
     Bounds with(Step... steps) {
-        return new Bounds(servers, voters, start, budget + Arrays.stream(steps).mapToLong(Step::unit).sum());
+        return new Bounds(
+                servers,
+                voters,
+                start,
+                budget + Arrays.stream(steps).mapToLong(Step::unit).sum());
     }
 
     Bounds withVoters(int count) {

@@ -83,7 +83,9 @@ final class GroundTruth {
         int znodes = dropped & state.userWrites;
         if (znodes != 0) {
             int holders = state.select(state.all(), other -> (znodes & ~other.log) == 0);
-            state.require(Integer.bitCount(holders) > 1 ? Property.HOLDER_STAYS_OUT : Property.LAST_HOLDER_KEEPS_WRITES, false);
+            state.require(
+                    Integer.bitCount(holders) > 1 ? Property.HOLDER_STAYS_OUT : Property.LAST_HOLDER_KEEPS_WRITES,
+                    false);
         }
     }
 
@@ -103,7 +105,8 @@ final class GroundTruth {
     }
 
     private static void giveUp(ModelState state, int lost) {
-        state.acknowledged = Arrays.stream(state.acknowledged).map(writes -> writes & ~lost).toArray();
+        state.acknowledged =
+                Arrays.stream(state.acknowledged).map(writes -> writes & ~lost).toArray();
     }
 
     /** The fault model: in each configuration that a server has, only a minority has lost a disk and not served since. */
@@ -116,7 +119,8 @@ final class GroundTruth {
     static boolean mustElect(ModelState state, int connected, int formerVoters) {
         int filled = state.select(connected, server -> !server.hasEmptyDisk());
         // That includes the gap, in which the servers must serve.
-        int seemNew = state.select(connected & ~filled, server -> !state.hasLostRecord && !knowOfLostDisk(state, connected, server));
+        int seemNew = state.select(
+                connected & ~filled, server -> !state.hasLostRecord && !knowOfLostDisk(state, connected, server));
         if (filled == 0) {
             return state.select(connected, server -> !server.isQuorum(seemNew)) == 0;
         }
@@ -125,7 +129,8 @@ final class GroundTruth {
             int witnesses = state.select(filled, other -> other.history == member.history);
             if (!member.isQuorum(connected) || !agreeOnDisks(state, witnesses)) {
                 continue;
-            } else if (member.isQuorum(witnesses) || state.select(connected & ~witnesses, other -> !isPrefix(other, member)) == 0) {
+            } else if (member.isQuorum(witnesses)
+                    || state.select(connected & ~witnesses, other -> !isPrefix(other, member)) == 0) {
                 return true;
             }
             int intact = witnesses | seemNew;
@@ -147,13 +152,17 @@ final class GroundTruth {
 
     /** Whether a former peer has continued the whole history of {@code server} alone, in a later epoch. */
     private static boolean isPrefix(ModelServer server, ModelServer fork) {
-        return server.history == fork.parent && server.log != 0 && (server.log & ~fork.log) == 0 && fork.end().isAfter(server.end());
+        return server.history == fork.parent
+                && server.log != 0
+                && (server.log & ~fork.log) == 0
+                && fork.end().isAfter(server.end());
     }
 
     /** Whether {@code learner} must be able to join the established leader. */
     static boolean mustJoin(ModelState state, ModelServer learner) {
         return learner.log == 0
-                || (learner.history == state.server(state.leader).history && agreeOnDisks(state, state.serving | (1 << learner.index)));
+                || (learner.history == state.server(state.leader).history
+                        && agreeOnDisks(state, state.serving | (1 << learner.index)));
     }
 
     /**

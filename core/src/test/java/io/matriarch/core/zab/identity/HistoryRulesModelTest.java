@@ -101,7 +101,11 @@ class HistoryRulesModelTest {
     /** No rule can tell such a disk from that of a member that lags. Only the copy that storage keeps of a truncation has the write. */
     @Test
     void diskFromAnOldSnapshot_canLoseAWrite() {
-        assertViolates("An old snapshot", Bounds.of(3, Start.FORMED, 0, 1).with(WIPE, STALE_COPY), ModelRules.REAL, Property.LEADER_HAS_WRITES);
+        assertViolates(
+                "An old snapshot",
+                Bounds.of(3, Start.FORMED, 0, 1).with(WIPE, STALE_COPY),
+                ModelRules.REAL,
+                Property.LEADER_HAS_WRITES);
     }
 
     private static void assertNoViolation(Bounds bounds) {

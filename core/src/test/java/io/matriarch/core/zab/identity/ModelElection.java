@@ -50,7 +50,8 @@ final class ModelElection {
             }
             for (int peer : ServerSets.members(connected & ~(1 << i))) {
                 if (state.server(peer).configVersion > state.server(i).configVersion
-                        && !ServerSets.has(state.serving, i) && !verdicts[i].ignored().contains(ServerSets.id(peer))) {
+                        && !ServerSets.has(state.serving, i)
+                        && !verdicts[i].ignored().contains(ServerSets.id(peer))) {
                     state.edit(i).takeConfiguration(state.server(peer));
                     hasChanged = true;
                 }
@@ -64,11 +65,13 @@ final class ModelElection {
         ModelServer self = state.server(index);
         SortedMap<ServerId, PeerClaim> peers = new TreeMap<>();
         for (int i : ServerSets.members(ServerSets.without(connected, index))) {
-            Notification n = notification(state.server(i), self, state.server(ServerSets.has(supporters, i) ? candidate : i));
+            Notification n =
+                    notification(state.server(i), self, state.server(ServerSets.has(supporters, i) ? candidate : i));
             peers.put(ServerSets.id(i), PeerClaim.of(n, self.id(), self.directory, INCARNATION));
         }
         boolean isServing = ServerSets.has(state.serving, index);
-        return rules.verdict(new Situation(self.state, self.holding(state.userWrites), isServing, false, ServerSets.membership(self), peers));
+        return rules.verdict(new Situation(
+                self.state, self.holding(state.userWrites), isServing, false, ServerSets.membership(self), peers));
     }
 
     /** Mirrors {@link HistoryGuard#claimFor}. */
@@ -81,14 +84,24 @@ final class ModelElection {
                 own.content() == Content.ZNODES,
                 !from.isQuorum(~(1 << to.index)));
         HistoryClaim.Stored stored = new HistoryClaim.Stored(from.currentEpoch, from.last, from.provenance);
-        HistoryClaim claim = new HistoryClaim(from.provenance.ensemble(), own.isBlank(), from.last, null, presence, stored);
+        HistoryClaim claim =
+                new HistoryClaim(from.provenance.ensemble(), own.isBlank(), from.last, null, presence, stored);
         PeerState role = ServerSets.has(state.serving, from.index) ? PeerState.FOLLOWING : PeerState.LOOKING;
-        return new Notification(from.index == state.leader ? PeerState.LEADING : role, candidate.id(), candidate.last, 1, candidate.currentEpoch, 2, null, claim);
+        return new Notification(
+                from.index == state.leader ? PeerState.LEADING : role,
+                candidate.id(),
+                candidate.last,
+                1,
+                candidate.currentEpoch,
+                2,
+                null,
+                claim);
     }
 
     boolean accepts(int server, int candidate) {
         ServerId id = ServerSets.id(candidate);
-        return !verdicts[server].ignored().contains(id) && !verdicts[server].barred().contains(id);
+        return !verdicts[server].ignored().contains(id)
+                && !verdicts[server].barred().contains(id);
     }
 
     boolean reportsForeign(int server, int peer) {
@@ -98,7 +111,7 @@ final class ModelElection {
     /** The votes that {@code candidate} can count, if it wins every tie and better votes are lost. 0 if they cannot be a quorum. */
     int supporters(int candidate) {
         ModelServer elected = state.server(candidate);
-        if (!isCandidate(candidate) ) {
+        if (!isCandidate(candidate)) {
             return 0;
         }
         int votes = state.select(connected & elected.voters, voter -> maySupport(voter, elected));
@@ -116,15 +129,19 @@ final class ModelElection {
     private boolean maySupport(ModelServer voter, ModelServer candidate) {
         Ballot ballot = verdicts[voter.index].ballot();
         if (ballot instanceof Ballot.Withheld
-                || (ballot instanceof Ballot.Restricted restricted && restricted.floor().isAfter(candidate.end()))) {
+                || (ballot instanceof Ballot.Restricted restricted
+                        && restricted.floor().isAfter(candidate.end()))) {
             return false;
         }
-        return ServerSets.has(voter.voters, candidate.index) && accepts(voter.index, candidate.index) && !voter.end().isAfter(candidate.end());
+        return ServerSets.has(voter.voters, candidate.index)
+                && accepts(voter.index, candidate.index)
+                && !voter.end().isAfter(candidate.end());
     }
 
     /** Whether {@code voter} knows of no better candidate, so that it keeps its vote when every notification has arrived. */
     boolean prefers(ModelServer voter, ModelServer candidate) {
-        int options = state.select(connected & voter.voters, other -> isCandidate(other.index) && accepts(voter.index, other.index));
+        int options = state.select(
+                connected & voter.voters, other -> isCandidate(other.index) && accepts(voter.index, other.index));
         return state.select(options, other -> other.end().isAfter(candidate.end())) == 0;
     }
 }

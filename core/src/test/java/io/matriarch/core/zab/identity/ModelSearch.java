@@ -73,7 +73,8 @@ final class ModelSearch {
         }
         if (bounds.start() == Start.UPGRADED) {
             for (int i : ServerSets.members(voters)) {
-                state.stop(i).provenance = Provenance.unrecorded(state.server(i).provenance.ensemble());
+                state.stop(i).provenance =
+                        Provenance.unrecorded(state.server(i).provenance.ensemble());
             }
         }
         return state;

@@ -194,7 +194,8 @@ final class ModelServer {
             state = mark.sharedUpTo().equals(Zxid.ZERO) ? HistoryState.ORIGINAL : HistoryState.FORKED;
             return;
         }
-        boolean isJustRecovered = currentEpoch > 0 && currentEpoch == provenance.ensemble().recoveryEpoch();
+        boolean isJustRecovered =
+                currentEpoch > 0 && currentEpoch == provenance.ensemble().recoveryEpoch();
         if (hasEmptyDisk() || (isJustRecovered && !provenance.admissions().isComplete())) {
             provenance = Provenance.founded(provenance.ensemble());
             knownDisks = 0;
@@ -208,14 +209,18 @@ final class ModelServer {
         EnsembleId id = staysRelated ? former.relative(2 * log) : new EnsembleId(2L * log + 1);
         boolean isDone = id.equals(former) && provenance.admissions().isComplete();
         boolean isDerived = id.equals(former) || provenance.start().isAfter(mark.sharedUpTo());
-        return isDone ? provenance : rules.forked(isDerived ? provenance.with(provenance.parent()) : provenance, id, mark.sharedUpTo(), last);
+        return isDone
+                ? provenance
+                : rules.forked(
+                        isDerived ? provenance.with(provenance.parent()) : provenance, id, mark.sharedUpTo(), last);
     }
 
     @Override
     public String toString() {
         Admissions admissions = provenance.admissions();
         return "server " + id() + ": " + state + ", epochs " + acceptedEpoch + "/" + currentEpoch + ", transactions "
-                + ServerSets.text(log) + " to " + last + ", ID " + Long.toHexString(provenance.ensemble().value())
+                + ServerSets.text(log) + " to " + last + ", ID "
+                + Long.toHexString(provenance.ensemble().value())
                 + ", directory " + directory + ", admitted " + admissions.directories()
                 + (admissions.isComplete() ? "" : " and others") + ", recorded voters " + admissions.voters();
     }

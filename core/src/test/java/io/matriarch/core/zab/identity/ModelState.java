@@ -43,7 +43,8 @@ final class ModelState {
     long budget;
 
     /** The first property that the step to this state has violated. */
-    @Nullable Property violated;
+    @Nullable
+    Property violated;
 
     ModelState(int size, int voters) {
         servers = new ModelServer[size];

@@ -30,7 +30,9 @@ final class ModelZab {
     /** Mirrors {@link HistoryGuard#idFor}. */
     private static EnsembleId reportedId(ModelState state, ModelServer learner, ModelServer leader) {
         Holding own = learner.holding(state.userWrites);
-        return own.isBlank() || own.isPrefixOf(leader.holding(state.userWrites)) ? EnsembleId.NONE : learner.provenance.ensemble();
+        return own.isBlank() || own.isPrefixOf(leader.holding(state.userWrites))
+                ? EnsembleId.NONE
+                : learner.provenance.ensemble();
     }
 
     /** Mirrors {@code LearnerAdmission.screen} and {@link HistoryGuard#accept}. */
@@ -71,14 +73,16 @@ final class ModelZab {
     }
 
     void admit(ModelServer leader, ModelServer learner) {
-        leader.provenance = leader.provenance.with(rules.admit(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
+        leader.provenance = leader.provenance.with(
+                rules.admit(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
         GroundTruth.admitted(leader, learner);
     }
 
     /** Mirrors the rest of {@link HistoryGuard#admit}. */
     void learnAdmissions(ModelServer leader, ModelServer learner) {
         if (!learner.provenance.conflictsWith(leader.provenance)) {
-            leader.provenance = leader.provenance.with(rules.including(leader.provenance.admissions(), learner.provenance.admissions()));
+            leader.provenance = leader.provenance.with(
+                    rules.including(leader.provenance.admissions(), learner.provenance.admissions()));
         }
         if (learner.history == leader.history && !learner.hasEmptyDisk()) {
             leader.knownDisks |= learner.knownDisks;
@@ -91,7 +95,8 @@ final class ModelZab {
                 || leader.provenance.start().isAfter(learner.last)
                 // The log of a recovered server starts after its snapshot.
                 || leader.provenance.ensemble().recoveryEpoch() > learner.last.epoch()
-                || (learner.log == 0 && rules.needsSnapshot(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
+                || (learner.log == 0
+                        && rules.needsSnapshot(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
     }
 
     /** Runs the learner's side of a synchronization as far as {@code progress}. */

@@ -131,7 +131,10 @@ final class OperatorSteps {
     /** The {@code receivers}, a quorum of both configurations, log and commit the change. The other servers keep the old one. */
     private void reconfigure(ModelState state, int voters, int receivers) {
         ModelServer before = state.server(state.leader);
-        if (voters == before.voters || Integer.bitCount(voters) < 2 || !ServerSets.has(voters & receivers, state.leader) || !before.isQuorum(receivers)) {
+        if (voters == before.voters
+                || Integer.bitCount(voters) < 2
+                || !ServerSets.has(voters & receivers, state.leader)
+                || !before.isQuorum(receivers)) {
             return;
         }
         ModelState next = state.spend(Step.RECONFIG);

@@ -37,7 +37,8 @@ final class ProtocolSteps {
         deposed.depose();
         out.add(deposed, () -> "the leader loses its followers");
         ModelServer leader = state.server(state.leader);
-        int upToDate = state.select(state.serving, server -> server.log == leader.log && server.provenance.equals(leader.provenance));
+        int upToDate = state.select(
+                state.serving, server -> server.log == leader.log && server.provenance.equals(leader.provenance));
         for (int i : ServerSets.members(started & ~upToDate)) {
             join(state.copy(), i, state.serving);
             join(state.copy(), i, 1 << state.leader);
@@ -60,15 +61,22 @@ final class ProtocolSteps {
         boolean hasLeader = false;
         for (int i : ServerSets.members(connected)) {
             ModelServer leader = state.server(i);
-            int supporters = state.select(election.supporters(i), voter -> voter.index == i || zab.passesDiscovery(state, voter, leader));
+            int supporters = state.select(
+                    election.supporters(i), voter -> voter.index == i || zab.passesDiscovery(state, voter, leader));
             for (int quorum : ServerSets.subsets(supporters)) {
                 if (ServerSets.has(quorum, i) && leader.isQuorum(quorum)) {
                     hasLeader = hasLeader || state.select(quorum, voter -> election.prefers(voter, leader)) == quorum;
-                    lead(state, i, quorum, () -> text(connected) + " connect, and " + text(quorum) + " elect " + leader.id());
+                    lead(
+                            state,
+                            i,
+                            quorum,
+                            () -> text(connected) + " connect, and " + text(quorum) + " elect " + leader.id());
                 }
             }
         }
-        state.require(Property.MAJORITY_ELECTS, hasLeader || !GroundTruth.mustElect(state, connected, (1 << bounds.voters()) - 1));
+        state.require(
+                Property.MAJORITY_ELECTS,
+                hasLeader || !GroundTruth.mustElect(state, connected, (1 << bounds.voters()) - 1));
         out.add(state, () -> text(connected) + " exchange notifications");
     }
 
@@ -123,8 +131,11 @@ final class ProtocolSteps {
             ModelServer leader = state.server(state.leader);
             if (!election.accepts(index, state.leader) || !zab.passesDiscovery(state, learner, leader)) {
                 int missed = learner.log & ~leader.log & state.userWrites & state.acknowledged[learner.history];
-                state.require(Property.MEMBER_JOINS, heard != state.serving || !leader.isQuorum(heard) || !GroundTruth.mustJoin(state, learner));
-                state.require(Property.CONFLICT_IS_REPORTED, missed == 0 || election.reportsForeign(index, state.leader));
+                state.require(
+                        Property.MEMBER_JOINS,
+                        heard != state.serving || !leader.isQuorum(heard) || !GroundTruth.mustJoin(state, learner));
+                state.require(
+                        Property.CONFLICT_IS_REPORTED, missed == 0 || election.reportsForeign(index, state.leader));
             } else if (learner.acceptedEpoch <= leader.currentEpoch) {
                 // A higher acceptedEpoch causes another election instead.
                 admit(state.copy(), index, () -> step.get() + " and joins " + leader.id());

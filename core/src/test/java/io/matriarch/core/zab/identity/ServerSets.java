@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 /** Bit sets of up to five servers. Bit 0 is server 1. */
 final class ServerSets {
     private static final int MAX_SERVERS = 5;
-    private static final ServerId[] IDS = IntStream.rangeClosed(1, MAX_SERVERS).mapToObj(ServerId::new).toArray(ServerId[]::new);
+    private static final ServerId[] IDS =
+            IntStream.rangeClosed(1, MAX_SERVERS).mapToObj(ServerId::new).toArray(ServerId[]::new);
     private static final int[][] MEMBERS = new int[1 << MAX_SERVERS][];
     private static final int[][] SUBSETS = new int[1 << MAX_SERVERS][];
     private static final Membership[][] MEMBERSHIPS = new Membership[1 << MAX_SERVERS][];
@@ -20,11 +21,17 @@ final class ServerSets {
     static {
         IntStream.range(0, 1 << MAX_SERVERS).forEach(set -> {
             MEMBERS[set] = bits(set).toArray();
-            SUBSETS[set] = IntStream.rangeClosed(1, set).filter(subset -> (subset & ~set) == 0).toArray();
+            SUBSETS[set] = IntStream.rangeClosed(1, set)
+                    .filter(subset -> (subset & ~set) == 0)
+                    .toArray();
             if (set != 0) {
-                List<Member> members = bits(set).mapToObj(i -> new Member(id(i), true, List.of(), null, null)).toList();
+                List<Member> members = bits(set)
+                        .mapToObj(i -> new Member(id(i), true, List.of(), null, null))
+                        .toList();
                 Configuration configuration = Configuration.of(0, members, null);
-                MEMBERSHIPS[set] = Arrays.stream(IDS).map(self -> Membership.of(self, configuration)).toArray(Membership[]::new);
+                MEMBERSHIPS[set] = Arrays.stream(IDS)
+                        .map(self -> Membership.of(self, configuration))
+                        .toArray(Membership[]::new);
             }
         });
     }

@@ -66,8 +66,10 @@ final class StateKeys {
 
     private void putServer(ModelState state, ModelServer server) {
         Provenance provenance = server.provenance;
-        put((state.leader == server.index ? 1 : 0) | (ServerSets.has(state.serving, server.index) ? 2 : 0)
-                | (server.isWiped ? 4 : 0) | (provenance.admissions().isComplete() ? 8 : 0));
+        put((state.leader == server.index ? 1 : 0)
+                | (ServerSets.has(state.serving, server.index) ? 2 : 0)
+                | (server.isWiped ? 4 : 0)
+                | (provenance.admissions().isComplete() ? 8 : 0));
         put(server.state.ordinal());
         put(server.directory);
         put(server.acceptedEpoch);
