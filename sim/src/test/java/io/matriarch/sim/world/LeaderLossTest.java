@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class LeaderLossTest {
     private static final long MILLI = 1_000_000;
-    private static final int FEW = 60;
-    private static final int LOSSES = Integer.getInteger("matriarch.losses", FEW);
+    /** With fewer, a handful of losses decide the p95, and any change in the order of events can double it. */
+    private static final int LOSSES = Integer.getInteger("matriarch.losses", 300);
+
     private static final int LOSSES_IN_A_WORLD = 10;
     private static final int TICK_MILLIS = 2_000;
     private static final int LIMIT_MILLIS = 120_000;
@@ -36,7 +37,7 @@ class LeaderLossTest {
      */
     private static final int STALL_MILLIS = 2_500;
 
-    /** Times in microseconds, by whether a server of ours lives on. */
+    /** Times in microseconds, and those in which a Matriarch server lives on and at most one ZooKeeper server is stuck as leader. */
     private record Losses(List<Long> all, List<Long> withOurs) {}
 
     /**
@@ -49,11 +50,10 @@ class LeaderLossTest {
         "3, 1, 290, 800",
         "3, 2, 270, 440",
         "3, 3, 36, 52",
-        // No Matriarch server takes part. This is the model of ZooKeeper, whose p95 is 1,062 ms.
+        // No Matriarch server takes part. This is the model of ZooKeeper.
         "5, 0, 700, 1100",
         "5, 1, 380, 1000",
-        // The survivors include two or three ZooKeeper servers, whose resends set the tail, as in the previous row: p95
-        // is 976 ms.
+        // The survivors include two or three ZooKeeper servers, whose resends set the tail, as in the previous row.
         "5, 2, 290, 1000",
         "5, 4, 42, 300",
         "5, 5, 38, 38"
@@ -81,9 +81,7 @@ class LeaderLossTest {
                 stalls(losses.withOurs));
         assertThat(at(losses.all, 0.5)).isLessThan(medianMillis);
         assertThat(at(losses.all, 0.95)).isLessThan(p95Millis);
-        if (LOSSES <= FEW) {
-            assertThat(stalls(losses.withOurs)).isZero();
-        }
+        assertThat(stalls(losses.withOurs)).isZero();
     }
 
     private static double at(List<Long> sorted, double share) {
@@ -116,10 +114,17 @@ class LeaderLossTest {
             SimHost dead = world.leader();
             dead.stop();
             long from = world.heap().nowNanos();
+            until(world, 1, () -> world.leader() != null || world.heap().nowNanos() - from > STALL_MILLIS * MILLI);
+            // An elected ZooKeeper server that opens its port too late waits for initLimit, and votes for nobody else.
+            long waiting = world.hosts().stream()
+                    .filter(host ->
+                            host.isUp() && !host.isMatriarch() && host.server().isNearlyLeader())
+                    .count();
             until(world, 1, () -> world.leader() != null);
             long micros = (world.heap().nowNanos() - from) / 1_000;
             losses.all.add(micros);
-            if (world.hosts().stream().anyMatch(host -> host != dead && !apache.containsKey(host.sid()))) {
+            if (waiting < 2
+                    && world.hosts().stream().anyMatch(host -> host != dead && !apache.containsKey(host.sid()))) {
                 losses.withOurs.add(micros);
             }
             run(world, 1_000_000);
