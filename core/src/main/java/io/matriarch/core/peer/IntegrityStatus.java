@@ -51,7 +51,7 @@ public record IntegrityStatus(
         return "has no data, but its ensemble has. It does not vote until it has heard from " + names
                 + ", which may have the only copy of some writes. Start " + names
                 + ", or use 'matriarch recover' on a server with"
-                + " data. Only if this server has never had data, create an empty file named initialize in its dataDir and restart it";
+                + " data. To vote at once and risk those writes, create an empty file named initialize in its dataDir and restart it";
     }
 
     /** Explains {@link #uncountedVoters}. */
