@@ -82,6 +82,7 @@ class RestoredApplicationTest {
     private static final class Workers {
         private final ExecutorService threads = Executors.newCachedThreadPool();
         private final Map<String, AtomicLong> successes = new ConcurrentHashMap<>();
+        private volatile long pauseNanos = 20_000_000;
 
         void repeat(String name, Callable<Boolean> step) {
             AtomicLong count = successes.computeIfAbsent(name, any -> new AtomicLong());
@@ -92,13 +93,14 @@ class RestoredApplicationTest {
                     } catch (Exception deleted) {
                         // The next step finds the restored znodes.
                     }
-                    LockSupport.parkNanos(20_000_000);
+                    LockSupport.parkNanos(pauseNanos);
                 }
             });
         }
 
         void stopAllExcept(String... names) {
             successes.keySet().retainAll(List.of(names));
+            pauseNanos = 1_000_000; // the backlog grows for as long as the commands take
         }
 
         void awaitProgress() {
