@@ -56,6 +56,16 @@ final class AdmissionsFile {
         file.replace(format(record));
     }
 
+    /** Records that voters may have joined unnoticed. Durable on return. */
+    void markIncomplete() throws IOException {
+        DirectoryRecord record = read(new Notices());
+        if (record != null && record.provenance().admissions().isComplete()) {
+            Provenance known = record.provenance();
+            write(new DirectoryRecord(
+                    record.directory(), known.with(known.admissions().incomplete())));
+        }
+    }
+
     void delete() throws IOException {
         if (file.read() != null) {
             file.delete();

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * slot: key long | zxid long | CRC-32 of both long | extra long
  * slot 0: key = currentEpoch; zxid = the high-water mark; extra = the verified zxid, or -1
- * slot 1 + epoch % 127: key = epoch; zxid = its predecessor
+ * slot 1 + epoch % 127: key = epoch; zxid = its predecessor; extra of slot 1 = the stamp
  * </pre>
  *
  * The CRC does not cover the extra field, which earlier releases set to 0. A corrupt value is almost certainly not a zxid in the log.
@@ -47,6 +47,9 @@ final class DurableMarks {
     private static final int CHECKED_BYTES = 16;
     private static final int EXTRA_OFFSET = 24;
 
+    /** Shows that the last server in this directory recorded admissions. Earlier releases clear it at startup. */
+    private static final long STAMP = 1;
+
     private final FileSystem files;
     private final String path;
     private final boolean isKept;
@@ -60,6 +63,7 @@ final class DurableMarks {
     private FileSystem.@Nullable WritableFile file;
     private long currentEpoch;
     private boolean isLoaded;
+    private boolean isStamped;
     private boolean isOfEarlierRelease;
     private Zxid highWater = Zxid.NONE;
     private Zxid verified = Zxid.NONE;
@@ -77,6 +81,7 @@ final class DurableMarks {
         highWater = Zxid.NONE;
         verified = Zxid.NONE;
         isLoaded = false;
+        isStamped = false;
         isOfEarlierRelease = false;
         if (storedEpoch.isEmpty() || !files.exists(path)) {
             return;
@@ -91,6 +96,7 @@ final class DurableMarks {
             return;
         }
         isLoaded = true;
+        isStamped = all.getLong(SLOT_BYTES + EXTRA_OFFSET) == STAMP;
         isOfEarlierRelease = all.getLong(EXTRA_OFFSET) == 0;
         highWater = new Zxid(all.getLong(Long.BYTES));
         verifiedAt(new Zxid(all.getLong(EXTRA_OFFSET)));
@@ -113,6 +119,11 @@ final class DurableMarks {
     /** Whether the history was last extended by a release that stores no standalone mark (ZAB-20). */
     boolean isOfEarlierRelease() {
         return isOfEarlierRelease;
+    }
+
+    /** Whether ZooKeeper or a release that records no admissions may have used the directory last. */
+    boolean mayBeOfOtherSoftware() {
+        return isKept && !isStamped;
     }
 
     /** The last zxid known to have been fsynced; {@link Zxid#NONE} if unknown. */
@@ -199,7 +210,7 @@ final class DurableMarks {
             ByteBuffer all = ByteBuffer.allocate(SLOTS * SLOT_BYTES).put(encodeFirst());
             predecessors.forEach(
                     (epoch, previous) -> all.position(offsetOf(epoch)).put(encode(epoch, previous)));
-            file.write(0, all.clear());
+            file.write(0, all.putLong(SLOT_BYTES + EXTRA_OFFSET, STAMP).clear());
             file.force();
         }
     }
@@ -254,7 +265,7 @@ final class DurableMarks {
 
     private ByteBuffer encode(long key, Zxid zxid) {
         slot.clear().putLong(key).putLong(zxid.value());
-        return slot.putLong(checksum(slot, 0)).putLong(0).clear();
+        return slot.putLong(checksum(slot, 0)).putLong(STAMP).clear();
     }
 
     private boolean isValid(ByteBuffer all, int at) {

@@ -71,6 +71,7 @@ final class HistoryArchiver {
             copy.finish(String.format(Locale.ROOT, """
                     Copy of log records that this server had to discard: %s.
                     The leader did not have them. That is normal for proposals that were in flight when the previous leader failed.
+                    If another server was started on an old copy of its disk, they can be acknowledged writes.
 
                     To read them, run 'matriarch log' on this directory.
                     Newer copies displace this one, unless you create a file named keep here.

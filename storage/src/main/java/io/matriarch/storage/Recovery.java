@@ -110,6 +110,9 @@ final class Recovery {
         boolean isDeclaredNew = hasInitializeMarker() && !startsAgain;
         marks.load(startsAgain ? OptionalLong.empty() : epoch);
         sink.verifiedAt(marks.verified());
+        if (marks.mayBeOfOtherSoftware()) {
+            new AdmissionsFile(files, layout).markIncomplete();
+        }
         Position position;
         try {
             position = recoverHistory();

@@ -139,4 +139,23 @@ class AdmissionsFileTest {
                         .record())
                 .isNull();
     }
+
+    /** Earlier releases clear the stamp in the file durable, and ZooKeeper advances currentEpoch without that file. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRecordStaysIncompleteAfterOtherSoftwareHasUsedTheDirectory(boolean isZooKeeper) {
+        Histories.open(files).perform(new Effect.StoreAdmissions(1, RECORD));
+        if (isZooKeeper) {
+            files.put(Histories.DIR + "/acceptedEpoch", "9".getBytes(StandardCharsets.UTF_8));
+            files.put(Histories.DIR + "/currentEpoch", "9".getBytes(StandardCharsets.UTF_8));
+        } else {
+            byte[] marks = files.bytes(Histories.DIR + "/durable");
+            Arrays.fill(marks, 56, 64, (byte) 0);
+            files.put(Histories.DIR + "/durable", marks);
+        }
+        for (int start = 0; start < 2; start++) {
+            assertThat(Histories.recover(files).origin.record().provenance().admissions())
+                    .isEqualTo(RECORD.provenance().admissions().incomplete());
+        }
+    }
 }
