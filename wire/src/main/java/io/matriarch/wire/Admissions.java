@@ -66,7 +66,7 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
 
     /** Adds {@code voter}, unless it was admitted before. */
     public Admissions admit(ServerId voter, long directory) {
-        return including(Map.of(voter, directory));
+        return including(Collections.singletonMap(voter, directory));
     }
 
     /** Adds the voters of {@code others} that were not admitted before. */

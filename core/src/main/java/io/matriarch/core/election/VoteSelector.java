@@ -58,9 +58,9 @@ final class VoteSelector {
             forgetRound();
             adopt(now, candidates.first(), VoteRule.NEW_ROUND, abstention.from());
         } else {
-            roundVotes.lookingVotes().forEach((voter, other) -> {
-                if (candidates.beats(other, vote)) {
-                    adopt(now, other, other.ruleOver(vote), voter);
+            roundVotes.lookingVotes().forEach((voter, offered) -> {
+                if (candidates.beats(offered, vote)) {
+                    adopt(now, offered, offered.ruleOver(vote), voter);
                 }
             });
             reply(now, input);
@@ -100,13 +100,13 @@ final class VoteSelector {
         roundVotes.put(looking.from(), looking.received());
         // The candidate of the old round may be down by now, so only the initial vote competes.
         Vote first = candidates.first();
-        Vote other = looking.received().vote();
-        if (candidates.beats(other, first)) {
-            adopt(now, other, other.ruleOver(first), looking.from());
+        Vote offered = looking.received().vote();
+        if (candidates.beats(offered, first)) {
+            adopt(now, offered, offered.ruleOver(first), looking.from());
         } else {
             adopt(now, first, VoteRule.NEW_ROUND, looking.from());
         }
-        candidates.traceIfPassedOver(other, vote);
+        candidates.traceIfPassedOver(offered, vote);
     }
 
     private void reply(Now now, RecordedInput input) {

@@ -122,7 +122,7 @@ final class IntegrityChecks {
 
     /** Whether a quorum has another history, so that this server's data is not what the clients expect. */
     boolean isOutvoted() {
-        return zab.verifier().isQuorum(guard.foreign()::containsKey);
+        return zab.verifier().isQuorum(guard.foreign().keySet()::contains);
     }
 
     boolean isObsolete() {

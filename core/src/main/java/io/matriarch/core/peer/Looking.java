@@ -269,7 +269,7 @@ final class Looking implements Role {
     /** Adopts a newer configuration from a notification. If the membership changes, the votes are invalid and the election restarts. */
     private void adoptConfiguration(Notification n) {
         zab.configurations().hear(n.config());
-        if (NotifiedConfiguration.adopt(zab, integrity.ensemble(), n)) {
+        if (NotifiedConfiguration.adopt(zab, n, integrity.ensemble())) {
             abandonConnector("the configuration changed");
             start("learned of configuration "
                     + new Zxid(zab.membership().committed().version()));

@@ -25,7 +25,7 @@ final class NotifiedConfiguration {
     }
 
     /** Adopts the sender's configuration if it is newer. Returns whether the committed or the pending membership changed. */
-    static boolean adopt(ZabContext zab, EnsembleId ensemble, Notification n) {
+    static boolean adopt(ZabContext zab, Notification n, EnsembleId ensemble) {
         String text = n.config();
         if (text == null || !zab.configurations().mayChange()) {
             return false;

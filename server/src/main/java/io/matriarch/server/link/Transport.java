@@ -1,5 +1,6 @@
 package io.matriarch.server.link;
 
+import io.matriarch.server.internal.Internal;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -66,6 +67,7 @@ public final class Transport {
     }
 
     /** Returns the ports that were closed but may not be free yet. */
+    @Internal
     public ClosingPorts closingPorts() {
         return closingPorts;
     }

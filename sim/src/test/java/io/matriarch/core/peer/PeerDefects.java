@@ -44,7 +44,7 @@ public final class PeerDefects {
     public static final class AdoptsAlways {
         @Advice.OnMethodEnter
         static void begin(@Advice.FieldValue("zab") ZabContext zab, @Advice.Argument(2) Notification n) {
-            NotifiedConfiguration.adopt(zab, zab.guard().provenance().ensemble(), n);
+            NotifiedConfiguration.adopt(zab, n, zab.guard().provenance().ensemble());
         }
     }
 

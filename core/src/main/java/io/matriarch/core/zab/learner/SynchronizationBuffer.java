@@ -29,7 +29,6 @@ final class SynchronizationBuffer {
     /** A TRUNC may be followed by a leader's recent commits, whatever the heap of this server is. */
     private static final long MIN_OVERFLOW_BYTES = DatabaseLoader.MAX_RECENT_BYTES;
 
-    private final ZabContext zab;
     private final History history;
     private final Epochs epochs;
     private final EffectSink out;
@@ -47,7 +46,6 @@ final class SynchronizationBuffer {
 
     /** {@code isLeaderOurs} is true for a Matriarch leader, whose snapshots match their zxid exactly (ZAB-R8). */
     SynchronizationBuffer(ZabContext zab, boolean isLeaderOurs) {
-        this.zab = zab;
         this.history = zab.history();
         this.epochs = zab.epochs();
         this.out = zab.out();
