@@ -62,13 +62,15 @@ public final class ClientOutput {
     public void answer(Now now, QueuedRequest request, Reply reply, @Nullable ReplyFiller rest) {
         long nanos = now.nanos() - request.receivedNanos();
         latency.add(nanos);
-        request.link().timers().startWaiting(now);
         request.link().traffic().answered(now, request.opcode(), reply.zxid(), nanos);
         if (rest == null) {
             send(request.link(), reply);
         } else {
             count(request.link(), reply);
             window.send(request.link().output(), reply, rest, request.cost());
+        }
+        if (!request.link().output().hasUnsent()) {
+            request.link().timers().startWaiting(now);
         }
     }
 

@@ -100,6 +100,9 @@ public final class ConnectionTimeouts {
         for (ClientConnection link : connections.copy()) {
             link.requests().trim();
             link.output().trim();
+            if (link.output().takeProgress()) {
+                link.timers().startWaiting(now); // a response counts when it is sent, not when it is queued
+            }
             boolean isServed = serving.serves(now, link);
             if (isUnread(link) && isServed) {
                 sessions.recordActivity(now, link);

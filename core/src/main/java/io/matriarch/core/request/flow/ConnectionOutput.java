@@ -18,6 +18,7 @@ public final class ConnectionOutput {
     private ArrayDeque<Unsent> unsent = NOTHING;
     private long unsentEventBytes;
     private boolean isEvicted;
+    private boolean hasSentQueuedReply;
     /** The cost of the output that waits for other clients; null if there is none. */
     private @Nullable ReadCost wanted;
     /** When a scan first saw it wait. */
@@ -113,7 +114,15 @@ public final class ConnectionOutput {
 
     /** Removes the head of the queue, which must be a reply. */
     UnsentReply removeReply() {
+        hasSentQueuedReply = true;
         return (UnsentReply) unsent.remove();
+    }
+
+    /** Whether a queued reply was sent since the last call. */
+    public boolean takeProgress() {
+        boolean hasProgress = hasSentQueuedReply;
+        hasSentQueuedReply = false;
+        return hasProgress;
     }
 
     /** Removes the head of the queue, which must be an event. */

@@ -142,4 +142,25 @@ class RequestDeadlineTest {
         assertThat(reader.isClosed).isFalse();
         assertThat(host.server.clientService.requestBytes()).isZero();
     }
+
+    @Test
+    void aResponseThatIsOnlyQueuedDoesNotRestartTheDeadline() {
+        String path = "/" + "n".repeat(100_000);
+        Sender writer = host.connect(Senders.write(0), 0);
+        writer.client.create(path);
+        host.server.settle();
+        host.run(1_000);
+        writer.client.send(new Request.Exists(path, true));
+        host.commits = false;
+        writer.client.send(new Request.Delete(path, -1));
+        writer.client.create("/a");
+        runWithPings(writer, TIMEOUT - 1_000);
+
+        // The large event waits for memory, and the response to the delete waits behind it.
+        host.ledger.setHostOutputBytes(host.ledger.limitBytes(HeapLedger.Buffer.OUTPUT));
+        host.server.settleOne();
+        host.run(3_000);
+
+        assertThat(host.ledger.overload().count(Overload.DEADLINE_EXCEEDED)).isOne();
+    }
 }
