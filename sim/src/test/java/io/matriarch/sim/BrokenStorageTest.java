@@ -79,6 +79,6 @@ class BrokenStorageTest {
     void aServerThatJoinsAnotherEnsembleIsCaught() {
         DefectAssertions.in(Focus.STORAGE)
                 .by(Invariant.FOREIGN_HISTORY_KEPT, Invariant.NO_INVENTED_VOTE)
-                .isCaught(Defect.answers("wire.EnsembleId.conflictsWith", false));
+                .isCaught(Defect.answers("wire.Provenance.conflictsWith", false));
     }
 }
