@@ -196,7 +196,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/storage-faults.md"
+          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/histories.md"
 
       - alert: ZooKeeperDamagedFiles
         expr: matriarch_scrub_damaged_files > 0
