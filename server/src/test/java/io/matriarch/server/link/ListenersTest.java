@@ -181,7 +181,7 @@ class ListenersTest {
     private void assertListensAtFirstTry() {
         // The closing socket can still take a connection and then reset it, so connect until one is accepted.
         await().ignoreExceptionsInstanceOf(IOException.class).until(() -> {
-            new Socket(InetAddress.getByName("127.0.0.1"), port).close();
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
             return !accepted.isEmpty();
         });
         assertThat(events.hasTraces()).as("a warning about the port").isFalse();

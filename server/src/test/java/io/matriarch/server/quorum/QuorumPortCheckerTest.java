@@ -152,7 +152,7 @@ class QuorumPortCheckerTest {
         onLoop(own.join()::open);
         onLoop(() -> {}); // the bind is a task of its own
 
-        new Socket(InetAddress.getByName("127.0.0.1"), port).close();
+        new Socket(InetAddress.getLoopbackAddress(), port).close();
 
         assertThat(due.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(told).isEmpty();
