@@ -55,9 +55,9 @@ public record Admissions(SortedMap<ServerId, Long> directories, SortedSet<Server
     /** Whether the records name different first directories for a voter. */
     public boolean conflictsWith(Admissions other) {
         for (Map.Entry<ServerId, Long> entry : directories.entrySet()) {
-            long ours = entry.getValue();
+            long here = entry.getValue();
             long theirs = other.directories.getOrDefault(entry.getKey(), UNKNOWN);
-            if (ours != UNKNOWN && theirs != UNKNOWN && ours != theirs) {
+            if (here != UNKNOWN && theirs != UNKNOWN && here != theirs) {
                 return true;
             }
         }

@@ -47,8 +47,8 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"7, 9, true", "7, 7, false", "7, 0, false", "0, 9, false"})
-    void onlyTwoKnownDirectoriesConflict(long ours, long theirs, boolean conflicts) {
-        assertThat(FIRST.admit(TWO, ours).conflictsWith(Admissions.NONE.admit(TWO, theirs)))
+    void onlyTwoKnownDirectoriesConflict(long here, long theirs, boolean conflicts) {
+        assertThat(FIRST.admit(TWO, here).conflictsWith(Admissions.NONE.admit(TWO, theirs)))
                 .isEqualTo(conflicts);
     }
 

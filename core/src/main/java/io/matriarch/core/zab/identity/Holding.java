@@ -4,7 +4,7 @@ import io.matriarch.wire.Provenance;
 
 /** The history that one server holds. */
 record Holding(Content content, Provenance provenance, HistoryEnd end) {
-    /** What the server would lose with that history. */
+    /** The data that the server would lose with that history. */
     enum Content {
         /** It has never joined a leader. */
         EMPTY,
