@@ -3,10 +3,12 @@ package io.matriarch.server;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.harness.ensemble.Background;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.server.config.LeadershipSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -161,6 +163,8 @@ class LargeSnapshotTest {
                 .limits(60, 30)
                 .fsyncsLog(false)
                 .replication(SNAPSHOTS_ONLY)
+                // A garbage collection of five trees, or the slow link, can outlast a fast heartbeat.
+                .leadership(new LeadershipSettings(HeartbeatConfig.OFF, LeadershipSettings.DEFAULT.standing()))
                 .ensemble(new ServerId(sid), seen)
                 .build());
         servers.add(server);
