@@ -137,6 +137,11 @@ final class TreeDrift {
         if (!known.isLasting || !zab.verifier().isQuorum(known.confirming::contains)) {
             return false;
         }
+        if (zab.history().pendingCount() > 0) {
+            // A snapshot would remove these proposals, but a ZooKeeper leader keeps counting their ACKs.
+            pollSoon(known);
+            return false;
+        }
         replacedEpoch = known.first.epoch();
         doubt = null;
         return true;

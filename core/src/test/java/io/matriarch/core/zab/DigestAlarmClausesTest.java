@@ -152,6 +152,23 @@ class DigestAlarmClausesTest {
     }
 
     @Test
+    void aDifferingTreeIsNotReplacedWhileTheLeaderMayStillCountAnAck() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.follows(3, 2);
+        keepsDiffering(follower, leader, 1, 3);
+        leader.proposes(withDigest(entry(2, 4), WRONG));
+
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isTrue();
+
+        leader.commits(z(2, 4));
+        idles(follower, leader, 1);
+        assertThat(follower.toldTo(2)).contains(NO_VOTE);
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isFalse();
+    }
+
+    @Test
     void aTreeThatKeepsDifferingFromAZooKeeperLeadersIsReplacedOncePerEpoch() {
         PeerFixture follower = follower();
         keepsDiffering(follower, follower.follows(3, 2), 1, 3);
