@@ -47,11 +47,13 @@ if [ ! -f options ]; then
     printf '%s\n' "$@" > options
 fi
 
-# Exit code 3 asks for a new JVM, because a mutant has damaged the old one.
+# Exit code 3 asks for a new JVM, because a mutant has damaged the old one. ExitOnOutOfMemoryError has the same code.
+rm -f first-mutant
 for _ in $(seq 50); do
     status=0
     # Each mutant discards compiled code, so the optimizing compiler costs more than it saves.
-    java -ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf \
+    java -ea -Xmx1g -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
+        -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf \
         -cp "classes:src/main/resources:src/test/resources:$lib/*" io.matriarch.mutation.MutationRun options || status=$?
     [ "$status" = 3 ] || break
 done

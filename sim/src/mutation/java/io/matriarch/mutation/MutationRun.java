@@ -28,6 +28,9 @@ import org.pitest.bytecode.analysis.ClassTree;
 public final class MutationRun {
     private static final Path COVERAGE = Path.of("coverage.tsv");
     private static final Path RESULTS = Path.of("results.tsv");
+    /** Exists while a JVM tests its first mutant. If the heap runs out then, no earlier mutant can be the cause. */
+    private static final Path FIRST_MUTANT = Path.of("first-mutant");
+
     private static final long SECOND = 1_000_000_000;
     private static final int EXIT_USAGE = 2;
     private static final int EXIT_RESTART = 3;
@@ -93,12 +96,20 @@ public final class MutationRun {
                         BitSet.valueOf(HexFormat.of().parseHex(row[1]))))
                 .sorted(Comparator.comparingLong(Killer::nanos))
                 .toList();
-        for (int i = rows(RESULTS).size(); i < sample.size(); i++) {
+        int first = rows(RESULTS).size();
+        boolean hasExhaustedHeap = Files.exists(FIRST_MUTANT);
+        Files.writeString(FIRST_MUTANT, "");
+        for (int i = first; i < sample.size(); i++) {
             int index = i;
             Mutant mutant = sample.get(i);
-            Result result = test(
-                    mutant,
-                    all.stream().filter(killer -> killer.reached().get(index)).toList());
+            Result result = i == first && hasExhaustedHeap
+                    ? new Result(Status.KILLED, "out of memory")
+                    : test(
+                            mutant,
+                            all.stream()
+                                    .filter(killer -> killer.reached().get(index))
+                                    .toList());
+            Files.deleteIfExists(FIRST_MUTANT);
             String row = result.status() + "\t" + mutant.name() + "\t"
                     + mutant.details().getLineNumber() + "\t" + result.detail();
             Files.writeString(RESULTS, row + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -156,6 +167,7 @@ public final class MutationRun {
             nanos += reaching.get(count).nanos();
         }
         define(mutant.className(), mutants.original(mutant.className()));
+        Files.deleteIfExists(FIRST_MUTANT);
         if (status == Status.SURVIVED) {
             return new Result(status, "passed " + count + " of " + reaching.size() + " tests and seeds");
         }
@@ -177,6 +189,7 @@ public final class MutationRun {
         thread.setUncaughtExceptionHandler((failed, error) -> {});
         thread.start();
         for (thread.join(50); thread.isAlive(); thread.join(50)) {
+            restartIfHeapIsFull();
             if (ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())
                     > 4 * SECOND + 10 * killer.nanos()) {
                 // Stopping the thread keeps the JVM warm. If that fails or is unsupported, the caller restarts the JVM.
@@ -188,6 +201,14 @@ public final class MutationRun {
             }
         }
         return hasPassed.get() ? Status.SURVIVED : Status.KILLED;
+    }
+
+    /** The collector can run for many minutes before it throws OutOfMemoryError, and its time is not the test thread's. */
+    private static void restartIfHeapIsFull() {
+        Runtime runtime = Runtime.getRuntime();
+        if (runtime.totalMemory() - runtime.freeMemory() > runtime.maxMemory() / 100 * 99) {
+            runtime.halt(EXIT_RESTART);
+        }
     }
 
     /** Initializes the class first, so that no static field is computed by a mutant. */
