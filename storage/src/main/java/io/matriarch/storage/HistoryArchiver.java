@@ -240,7 +240,7 @@ final class HistoryArchiver {
 
                 To revert to this copy (the ensemble loses all later writes):
                 1. Stop all servers.
-                2. On each server, move version-2 out of dataDir and dataLogDir.
+                2. On each server, rename version-2 in dataDir and dataLogDir. If this copy is inside, its path changes too.
                 3. On each server, create a new version-2 in both. Copy snapshot.* into that of dataDir, and log.* into that of dataLogDir,
                    from this server's %s
                 4. Start all servers.

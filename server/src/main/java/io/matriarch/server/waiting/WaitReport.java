@@ -291,7 +291,7 @@ final class WaitReport {
             return "it has not responded yet";
         }
         if (isFormerMember(notification)) {
-            return "it has data from before this ensemble was recovered; stop it, move its version-2 away, and start it";
+            return "it has data from before this ensemble was recovered; stop it, run 'matriarch set-aside ZOO_CFG', and start it";
         }
         if (hasNoDatabase(notification)
                 && notification.claim() != null
