@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Moves the history of a stopped member into a kept copy, so that the member starts empty and takes the ensemble's data. */
 public final class SetAside {
-    /** What an operator must know after an interruption or a failure. */
+    /** The instructions for the operator after an interruption or a failure. */
     public static final String INCOMPLETE = "No data was lost. Run the command again before you start the server.";
 
     private final ServerConfig config;

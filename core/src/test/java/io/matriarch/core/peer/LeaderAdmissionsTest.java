@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a leader records its learners, and passes the record on (ZAB-20, ZAB-21). */
+/** Tests that a leader records its learners, and passes the record on (ZAB-20, ZAB-21). */
 class LeaderAdmissionsTest {
     private static final Zxid LAST = z(1, 2);
     private static final Provenance WITHOUT_ONE = ensembleOf(3, 2, 3);

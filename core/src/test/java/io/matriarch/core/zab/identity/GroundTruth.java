@@ -166,7 +166,7 @@ final class GroundTruth {
     }
 
     /**
-     * False if a replacement disk was taken for a first one, and the servers know of different disks. They cannot tell whether that was the
+     * False if a replacement disk was treated as a first one, and the servers know of different disks. They cannot tell whether that was the
      * gap, so they need not work together even if no write was missed.
      */
     private static boolean agreeOnDisks(ModelState state, int servers) {
