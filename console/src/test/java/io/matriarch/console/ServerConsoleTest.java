@@ -214,6 +214,26 @@ class ServerConsoleTest {
     }
 
     @Test
+    void theHistoryHidesZnodesBelowAnAncestorThatWasUnreadable() throws Exception {
+        start(1);
+        client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        create("/a");
+        create("/b");
+        client.create("/a/hers", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        create("/a/hers/open");
+        write("/b", 1100); // the ACLs of the ancestors are in an earlier window of the log
+        create("/a/hers/open/hidden");
+        client.setACL("/a/hers", Ids.OPEN_ACL_UNSAFE, -1);
+        create("/a/hers/open/shown");
+
+        assertThat(history("/a", "bob:secret", "path")).containsExactly("/a/hers/open/shown", "/a/hers", "/a");
+        assertThat(history("/", "bob:secret", "path"))
+                .contains("/a/hers/open/shown")
+                .doesNotContain("/a/hers/open", "/a/hers/open/hidden", "gap");
+        assertThat(history("/a", "ann:secret", "path")).contains("/a/hers/open", "/a/hers/open/hidden");
+    }
+
+    @Test
     void pastDataFollowsTheAclAtTheTimeOfTheWrite() throws Exception {
         start(1);
         client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));

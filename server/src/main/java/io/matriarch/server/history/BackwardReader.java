@@ -129,6 +129,9 @@ final class BackwardReader {
 
     /** A reader who loses access sees that the ACL was set, but not the new ACL. */
     private @Nullable ZnodeChange visible(Found found) {
+        if (!found.ancestors().stream().allMatch(each -> each.acl() != null && mayRead.test(each.acl()))) {
+            return null;
+        }
         ZnodeChange change = found.change();
         if (change.acl() != null && mayRead.test(change.acl())) {
             return change;

@@ -7,6 +7,7 @@ import io.matriarch.storage.PastLog;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ZnodePath;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
 import java.io.IOException;
@@ -82,8 +83,26 @@ public final class ChangeHistory {
         }
     }
 
-    /** A change and the ACL that controls its visibility. That is the previous ACL for a setAcl, and null if unknown. */
-    record Found(ZnodeChange change, @Nullable List<Acl> acl) {}
+    /**
+     * A change and the ACLs that control its visibility. An ACL is null if it is unknown.
+     *
+     * @param acl the znode's ACL, which for a setAcl is the previous one
+     * @param ancestors the znodes from the parent up to the requested path. Empty for an event stream,
+     *     which shows what a recursive watch would.
+     */
+    record Found(ZnodeChange change, @Nullable List<Acl> acl, List<Ancestor> ancestors) {
+        Found completedFrom(Map<String, List<Acl>> earlier) {
+            return new Found(
+                    change,
+                    acl == null ? earlier.get(change.path()) : acl,
+                    ancestors.stream()
+                            .map(each -> each.acl == null ? new Ancestor(each.path, earlier.get(each.path)) : each)
+                            .toList());
+        }
+    }
+
+    /** An ancestor of a changed znode, with its ACL at that time. */
+    record Ancestor(String path, @Nullable List<Acl> acl) {}
 
     /**
      * Returns the changes to {@code path} and its descendants after {@code from}.
@@ -97,7 +116,8 @@ public final class ChangeHistory {
     }
 
     /**
-     * Returns the newest changes to {@code path} and its descendants, including those of ACLs.
+     * Returns the newest changes to {@code path} and its descendants, including those of ACLs. A descendant appears
+     * only if the reader could have found it by listing children.
      *
      * @param until the newest transaction to return, which must be committed
      * @param deadlineNanos the {@link System#nanoTime} after which the read fails
@@ -136,12 +156,12 @@ public final class ChangeHistory {
         return written.isEmpty() ? null : written.get(written.size() - 1);
     }
 
-    Part part(String path, Position from, Zxid upTo, boolean includesAclChanges) throws IOException {
+    Part part(String path, Position from, Zxid upTo, boolean isHistoryPage) throws IOException {
         Zxid start = log.start();
         if (start == null || start.isAfter(from.after())) {
             return Part.tooLate(from, start == null ? upTo : start);
         }
-        Recorder recorder = new Recorder(path, from.after(), includesAclChanges);
+        Recorder recorder = new Recorder(path, from.after(), isHistoryPage);
         boolean isWhole = false;
         try {
             isWhole = log.read(from.after(), upTo, recorder::take);
@@ -160,8 +180,7 @@ public final class ChangeHistory {
             if (lists.start() != null) {
                 return Part.tooLate(from, lists.start());
             }
-            recorder.found.replaceAll(each ->
-                    each.acl == null ? new Found(each.change, lists.byPath().get(each.change.path())) : each);
+            recorder.found.replaceAll(each -> each.completedFrom(lists.byPath()));
         }
         // The reader's position may come from a server that is ahead of this one.
         boolean isAhead = from.zxid().isAfter(upTo);
@@ -208,7 +227,7 @@ public final class ChangeHistory {
     /** Collects changes until a page is full. */
     private static final class Recorder {
         private final String path;
-        private final boolean includesAclChanges;
+        private final boolean isHistoryPage;
         private final List<Found> found = new ArrayList<>();
         /** The ACLs that transactions in this page set on the requested znodes. */
         private final Map<String, List<Acl>> lists = new HashMap<>();
@@ -219,9 +238,9 @@ public final class ChangeHistory {
         private Zxid last;
         private @Nullable Zxid untold;
 
-        Recorder(String path, Zxid after, boolean includesAclChanges) {
+        Recorder(String path, Zxid after, boolean isHistoryPage) {
             this.path = path;
-            this.includesAclChanges = includesAclChanges;
+            this.isHistoryPage = isHistoryPage;
             this.last = after;
         }
 
@@ -236,18 +255,31 @@ public final class ChangeHistory {
             return untold == null;
         }
 
+        private List<Ancestor> ancestorsOf(String descendant) {
+            List<Ancestor> ancestors = new ArrayList<>();
+            for (String at = descendant; at.length() > path.length(); ) {
+                at = ZnodePath.parentOrRoot(at);
+                if (!lists.containsKey(at)) {
+                    unknown.add(at);
+                }
+                chars += at.length();
+                ancestors.add(new Ancestor(at, lists.get(at)));
+            }
+            return ancestors;
+        }
+
         private void add(ZnodeChange change) {
             String at = change.path();
             if (!ZnodeChange.isWithin(at, path)) {
                 return;
             }
             List<Acl> acl = change.operation() == ZnodeChange.Operation.CREATE ? change.acl() : lists.get(at);
-            if (includesAclChanges || change.operation() != ZnodeChange.Operation.SET_ACL) {
+            if (isHistoryPage || change.operation() != ZnodeChange.Operation.SET_ACL) {
                 if (acl == null) {
                     unknown.add(at);
                 }
                 chars += at.length();
-                found.add(new Found(change.withoutData(), acl));
+                found.add(new Found(change.withoutData(), acl, isHistoryPage ? ancestorsOf(at) : List.of()));
             }
             if (change.acl() != null) {
                 lists.put(at, change.acl());
