@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +69,7 @@ final class Console implements HttpHandler, AutoCloseable {
     /**
      * Creates the console and starts polling the servers.
      *
+     * @param userSettings the client settings for the sessions of users; null for those of {@code network} without an identity
      * @param servers at least one server of the ensemble; the others are discovered
      * @param name the ensemble's display name
      * @param prefix the prefix of all URL paths, such as /console; may be empty
@@ -77,6 +79,7 @@ final class Console implements HttpHandler, AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks log their own failures
     Console(
             Network network,
+            @Nullable ZKClientConfig userSettings,
             List<Address> servers,
             String name,
             String prefix,
@@ -87,7 +90,8 @@ final class Console implements HttpHandler, AutoCloseable {
         this.prefix = prefix;
         this.monitor = new EnsembleMonitor(network, servers, name);
         // On an admin port, sessions stay on the server that hosts the console.
-        this.callers = new SessionPool(server == null ? monitor::addresses : () -> servers, network.access());
+        this.callers =
+                new SessionPool(server == null ? monitor::addresses : () -> servers, network.access(), userSettings);
         this.streams = new Streams(callers, monitor, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
                 monitor,

@@ -33,6 +33,7 @@ public final class ServerConsole implements AdminPage {
         HostPort here = server.clientAddress();
         Console console = new Console(
                 new Network(null, TIMEOUT_MILLIS, anonymous()),
+                null,
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
                 prefix,

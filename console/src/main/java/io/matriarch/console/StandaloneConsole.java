@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the console on a port of its own. */
@@ -32,6 +32,7 @@ public final class StandaloneConsole implements AutoCloseable {
     /**
      * The settings of a standalone console.
      *
+     * @param userSettings the client settings for the sessions of users; null for those of {@code network} without an identity
      * @param servers at least one server of the ensemble; the others are discovered
      * @param name the ensemble's display name
      * @param password the password that users need; null for none
@@ -40,6 +41,7 @@ public final class StandaloneConsole implements AutoCloseable {
      */
     public record Settings(
             Network network,
+            @Nullable ZKClientConfig userSettings,
             List<Address> servers,
             String name,
             @Nullable String password,
@@ -67,6 +69,7 @@ public final class StandaloneConsole implements AutoCloseable {
         http = new HttpServer("matriarch-console-http");
         console = new Console(
                 settings.network(),
+                settings.userSettings(),
                 settings.servers(),
                 settings.name(),
                 "",

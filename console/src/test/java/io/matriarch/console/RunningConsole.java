@@ -3,6 +3,7 @@ package io.matriarch.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.server.http.HttpPort;
 import io.matriarch.server.http.HttpServer;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A console on a port of its own, with an HTTP client. */
@@ -26,8 +28,18 @@ final class RunningConsole implements AutoCloseable {
 
     /** @param servers as in --servers */
     RunningConsole(String servers, @Nullable String password, boolean mayWrite) {
+        this(servers, password, mayWrite, ClientAccess.plain(), null);
+    }
+
+    RunningConsole(
+            String servers,
+            @Nullable String password,
+            boolean mayWrite,
+            ClientAccess own,
+            @Nullable ZKClientConfig userSettings) {
         console = new Console(
-                new Network(null, 10_000),
+                new Network(null, 10_000, own),
+                userSettings,
                 Arrays.stream(servers.split(",")).map(Address::parse).toList(),
                 "test",
                 "",

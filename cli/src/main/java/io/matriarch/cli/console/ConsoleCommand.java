@@ -2,6 +2,7 @@ package io.matriarch.cli.console;
 
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.cli.contact.ClientOption;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.console.StandaloneConsole;
 import io.matriarch.server.tls.TlsException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -82,6 +84,14 @@ public final class ConsoleCommand implements Callable<Integer> {
             description = "Allow users to modify znodes. Writes use each user's own credentials.")
     private boolean mayWrite;
 
+    @Option(
+            names = "--user-configuration",
+            paramLabel = "FILE",
+            description =
+                    "Client settings for the sessions of users, if the servers require a certificate or a SASL login."
+                            + " All users share that identity, so no ACL should name it.")
+    private @Nullable Path userConfiguration;
+
     @Override
     public Integer call() throws InterruptedException {
         if (!servers.isGiven()) {
@@ -98,6 +108,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         String title = name == null ? servers.named().get(0).toString() : name;
         StandaloneConsole.Settings settings = new StandaloneConsole.Settings(
                 network,
+                userSettings(),
                 servers.named(),
                 title,
                 password,
@@ -114,6 +125,14 @@ public final class ConsoleCommand implements Callable<Integer> {
                     spec.commandLine(), String.valueOf(e.getCause().getMessage()));
         } catch (TlsException e) {
             throw new ParameterException(spec.commandLine(), "--tls: " + e.getMessage());
+        }
+    }
+
+    private @Nullable ZKClientConfig userSettings() {
+        try {
+            return userConfiguration == null ? null : ClientOption.settings("--user-configuration", userConfiguration);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -63,7 +63,7 @@ public final class ClientOption {
                 throw new IllegalArgumentException("--auth: " + e.getMessage(), e);
             }
         }
-        return new ClientAccess(settings(), List.copyOf(credentials));
+        return new ClientAccess(settings("--client-configuration", file), List.copyOf(credentials));
     }
 
     /** Returns the options as arguments for another command. They contain no secret if {@link #access()} accepts them. */
@@ -77,15 +77,19 @@ public final class ClientOption {
         return arguments;
     }
 
-    private ZKClientConfig settings() {
+    /**
+     * Returns the client settings from the system properties and the file {@code named}, if there is one.
+     *
+     * @throws IllegalArgumentException if they are invalid; the message names {@code option}
+     */
+    public static ZKClientConfig settings(String option, @Nullable Path named) {
         ZKClientConfig settings = new ZKClientConfig();
-        Path named = file;
         if (named != null) {
-            Properties lines = lines(named);
+            Properties lines = lines(option, named);
             for (String key : lines.stringPropertyNames()) {
                 String value = lines.getProperty(key).strip();
                 if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {
-                    throw new IllegalArgumentException("--client-configuration " + named + ": " + key
+                    throw new IllegalArgumentException(option + " " + named + ": " + key
                             + " has no effect; the client setting is zookeeper." + key);
                 }
                 if (OF_THE_JVM.contains(key) && System.getProperty(key) == null) {
@@ -104,22 +108,21 @@ public final class ClientOption {
                 TlsSocket.check(settings);
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        (named == null ? "" : "--client-configuration " + named + ": ") + e.getMessage(), e);
+                        (named == null ? "" : option + " " + named + ": ") + e.getMessage(), e);
             }
         }
         return settings;
     }
 
-    private static Properties lines(Path file) {
+    private static Properties lines(String option, Path file) {
         try {
             Properties lines = new Properties();
             lines.load(new StringReader(TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             return lines;
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "--client-configuration " + file + ": " + TextFileDecoder.describeReadError(e), e);
+            throw new IllegalArgumentException(option + " " + file + ": " + TextFileDecoder.describeReadError(e), e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("--client-configuration " + file + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(option + " " + file + ": " + e.getMessage(), e);
         }
     }
 }

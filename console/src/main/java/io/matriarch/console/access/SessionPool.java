@@ -4,9 +4,13 @@ import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.SaslLogin;
 import io.matriarch.console.request.ApiException;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pool with one ZooKeeper session for each set of credentials, so that the servers enforce the ACLs. A session and its credentials are
@@ -31,20 +36,35 @@ public final class SessionPool implements AutoCloseable {
     private static final int CONNECT_MILLIS = 3_000;
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** The key of the session with the console's whole identity. No request can name it, because its scheme is empty. */
+    private static final List<Credentials> OWN = List.of(Credentials.of("", ""));
+
     private final Supplier<List<Address>> servers;
     private final ClientAccess access;
+    private final ZKClientConfig userSettings;
+    private final boolean hasIdentity;
     private final Map<List<Credentials>, Session> sessions = new HashMap<>();
     private final Set<Session> unshared = new HashSet<>();
     private volatile Runnable releaseIdle = () -> {};
+    private volatile boolean hasUserConnected;
 
-    /** Creates the pool. {@code servers} returns the current client addresses and must not block. */
-    public SessionPool(Supplier<List<Address>> servers, ClientAccess access) {
+    /**
+     * Creates the pool. {@code servers} returns the current client addresses and must not block.
+     *
+     * @param access the console's own identity
+     * @param users the client settings for all other sessions; null to derive them from {@code access}
+     */
+    public SessionPool(Supplier<List<Address>> servers, ClientAccess access, @Nullable ZKClientConfig users) {
         this.servers = servers;
         this.access = access;
-        ZKClientConfig settings = access.settings();
-        // A list of 50,000 children exceeds the client's default limit.
-        settings.setProperty("jute.maxbuffer", Integer.toString(64 << 20));
-        settings.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, "5000");
+        ZKClientConfig base = users == null ? access.settings() : users;
+        for (ZKClientConfig settings : List.of(access.settings(), base)) {
+            // A list of 50,000 children exceeds the client's default limit.
+            settings.setProperty("jute.maxbuffer", Integer.toString(64 << 20));
+            settings.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, "5000");
+        }
+        this.userSettings = UserSettings.withoutIdentityOf(access.settings(), base);
+        this.hasIdentity = !access.credentials().isEmpty() || access.isSecure() || new SaslLogin(access).isConfigured();
     }
 
     /** A reference-counted session. */
@@ -91,9 +111,9 @@ public final class SessionPool implements AutoCloseable {
         }
     }
 
-    /** Returns the console's own credentials, which are used for reads that carry none. */
+    /** Returns the caller that stands for the console itself. Use it only for reads that carry no credentials. */
     public List<Credentials> defaultCredentials() {
-        return access.credentials();
+        return hasIdentity ? OWN : List.of();
     }
 
     /** Sets the task that releases sessions which are held without need. It runs when all sessions are in use. */
@@ -111,6 +131,7 @@ public final class SessionPool implements AutoCloseable {
 
     /** Returns a connected session for {@code caller}. Close it after use. */
     public Session session(List<Credentials> caller) throws ApiException, InterruptedException {
+        requireTls(caller);
         if (isFullFor(caller)) {
             releaseIdle.run();
         }
@@ -126,19 +147,21 @@ public final class SessionPool implements AutoCloseable {
             session.users++;
             session.updateServers();
         }
-        return awaitConnected(session);
+        return awaitConnected(session, caller);
     }
 
     /** Returns a new session that ends when it is closed, and with it its ephemeral znodes. The caller must limit their number. */
     public Session unshared(List<Credentials> caller) throws ApiException, InterruptedException {
+        requireTls(caller);
         Session session = open(caller);
         synchronized (sessions) {
             unshared.add(session);
         }
-        return awaitConnected(session);
+        return awaitConnected(session, caller);
     }
 
-    private static Session awaitConnected(Session session) throws ApiException, InterruptedException {
+    private Session awaitConnected(Session session, List<Credentials> caller)
+            throws ApiException, InterruptedException {
         if (!session.connected.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
             boolean isRefused = !session.client.getState().isAlive();
             session.close();
@@ -146,7 +169,38 @@ public final class SessionPool implements AutoCloseable {
                     ? new ApiException(401, "AUTHFAILED", "the servers rejected the credentials")
                     : new ApiException(503, "NO_SERVER", "timed out connecting to the servers");
         }
+        if (!caller.equals(OWN)) {
+            hasUserConnected = true;
+        }
         return session;
+    }
+
+    /** Fails if the servers accept only the console's certificate. ZooKeeper's client would keep retrying, and log each attempt. */
+    private void requireTls(List<Credentials> caller) throws ApiException {
+        if (caller.equals(OWN) || !access.isSecure() || hasUserConnected) {
+            return;
+        }
+        for (Address server : servers.get()) {
+            if (responds(server, new ClientAccess(userSettings, List.of()))) {
+                return;
+            } else if (responds(server, access)) {
+                throw new ApiException(
+                        403,
+                        "NO_USER_CERTIFICATE",
+                        server + " requires a trusted certificate, and users cannot use that of the console."
+                                + " Start the console with --user-configuration and another certificate, which no ACL names.");
+            }
+        }
+    }
+
+    private static boolean responds(Address server, ClientAccess client) {
+        try {
+            FourLetterWord.send(new Network(null, CONNECT_MILLIS, client), server, "srvr");
+            return true;
+        } catch (IOException e) {
+            // A timeout is not a rejection.
+            return e instanceof SocketTimeoutException;
+        }
     }
 
     /** Returns the ids of the pool's sessions, formatted as in the output of {@code cons}. */
@@ -163,7 +217,8 @@ public final class SessionPool implements AutoCloseable {
     }
 
     private Session open(List<Credentials> caller) throws ApiException {
-        String obstacle = access.loginObstacle();
+        ClientAccess identity = caller.equals(OWN) ? access : new ClientAccess(userSettings, caller);
+        String obstacle = identity.loginObstacle();
         if (obstacle != null) {
             // Not 401: no credentials that the caller enters can help.
             throw new ApiException(503, "NO_SERVER", "cannot open a session: " + obstacle);
@@ -181,8 +236,8 @@ public final class SessionPool implements AutoCloseable {
                         }
                     },
                     true,
-                    access.settings());
-            new ClientAccess(access.settings(), caller).authenticate(client);
+                    identity.settings());
+            identity.authenticate(client);
             return new Session(client, connectString, connected);
         } catch (IOException | IllegalArgumentException e) {
             throw new ApiException(503, "NO_SERVER", "cannot open a session: " + e.getMessage());

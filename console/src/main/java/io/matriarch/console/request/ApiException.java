@@ -37,8 +37,13 @@ public final class ApiException extends Exception {
             case NOAUTH ->
                 new ApiException(
                         403, code, "permission denied for " + where + ": the ACL does not allow this operation");
-            case AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
-                new ApiException(401, code, "the servers rejected the credentials");
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                new ApiException(
+                        401,
+                        code,
+                        "The servers require authentication. Sign in, or if they require SASL,"
+                                + " start the console with --user-configuration.");
+            case AUTHFAILED -> new ApiException(401, code, "the servers rejected the credentials");
             case INVALIDACL -> new ApiException(400, code, "the servers rejected the ACL as invalid");
             case BADARGUMENTS ->
                 new ApiException(
