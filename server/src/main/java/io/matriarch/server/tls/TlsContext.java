@@ -34,6 +34,9 @@ public final class TlsContext {
     private volatile Tested current;
     private volatile @Nullable String reloadFailure;
 
+    /** Whether the files differ from the keys in use although reloading is disabled. */
+    private volatile boolean isStale;
+
     /** The content of the files at the last call of {@link #reloadIfChanged}. */
     private TlsMaterial.Source lastSeen;
     /** When {@link #lastSeen} was last rejected, or null. */
@@ -124,6 +127,11 @@ public final class TlsContext {
         reloadFailure()
                 .ifPresent(cause -> warnings.add(
                         "the changed files were not reloaded, and the previous keys remain in use: " + cause));
+        if (isStale) {
+            warnings.add(
+                    "the key store or trust store has changed, but the previous one remains in use; restart the server"
+                            + (connectsToPeers ? ", with sslQuorumReloadCertFiles=true to reload later changes" : ""));
+        }
         String restart = config.isReloaded() ? "" : ", then restart the server";
         current.expiry().warnings(now, notice).forEach(warning -> warnings.add(warning + restart));
         return warnings;
@@ -137,10 +145,11 @@ public final class TlsContext {
      * @return whether the stores were reloaded
      */
     public synchronized boolean reloadIfChanged(Instant now) {
+        TlsMaterial.Source source = TlsMaterial.Source.read(config);
         if (!config.isReloaded()) {
+            isStale = !source.equals(current.material().source());
             return false;
         }
-        TlsMaterial.Source source = TlsMaterial.Source.read(config);
         if (!source.equals(lastSeen)) {
             lastSeen = source;
             rejectedAt = null;
