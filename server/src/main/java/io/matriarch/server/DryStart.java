@@ -11,6 +11,7 @@ import io.matriarch.server.internal.host.StartupException;
 import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.server.internal.host.TlsKeys;
 import io.matriarch.server.internal.host.TlsMonitor;
+import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.storage.ConfigurationFiles;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.OverlayFileSystem;
@@ -63,6 +64,7 @@ public record DryStart(
         try {
             List<String> notices = new ArrayList<>(MisplacedData.check(config));
             notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
+            notices.addAll(PeerAuthorization.advisories(config));
             StorageLane lane = StorageLane.open(files, StorageSetup.options(config), loader);
             MatriarchServer.refuseLoneServerWithoutDatabase(config, lane);
             readMembers(config, files, notices);

@@ -42,6 +42,7 @@ final class ServerQuery {
         final Map<String, String> sizes = new TreeMap<>();
         final List<OverloadCount> overload = new ArrayList<>();
         final List<Long> lagging = new ArrayList<>();
+        final List<String> advisories = new ArrayList<>();
     }
 
     ServerQuery(Network network) {
@@ -154,6 +155,7 @@ final class ServerQuery {
             fields.path("warnings").forEach(warning -> details.warnings.add(warning.asText()));
             fields.path("overload").forEach(count -> addOverload(count.toString(), details));
             fields.path("lagging").forEach(sid -> details.lagging.add(sid.asLong()));
+            fields.path("advisories").forEach(text -> details.advisories.add(text.asText()));
             PeerAnswer standing = (PeerAnswer) JsonRecord.of(PeerAnswer.class, fields);
             long hereMicros = System.currentTimeMillis() * 1000 - tookMicros / 2;
             for (String name : List.of("znodes", "treeHeapBytes", "treeLimitBytes")) {
@@ -231,7 +233,8 @@ final class ServerQuery {
                 keeper,
                 tree,
                 List.copyOf(details.overload),
-                List.copyOf(details.lagging));
+                List.copyOf(details.lagging),
+                List.copyOf(details.advisories));
     }
 
     private ServerReport querySrvr(Address address, @Nullable Long sid, Details details) throws IOException {
@@ -260,7 +263,8 @@ final class ServerQuery {
                 null,
                 details.sizes.containsKey("znodes") ? tree(details.sizes) : tree(srvrFields, more),
                 List.copyOf(details.overload),
-                List.copyOf(details.lagging));
+                List.copyOf(details.lagging),
+                List.copyOf(details.advisories));
     }
 
     private static @Nullable TreeUsage tree(Map<String, String> sizes) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param tree the size of the tree, or null if it is not reported
  * @param overload the causes of overload since the server started; they are not warnings
  * @param lagging the IDs of the servers that are at least half a tick behind, if this is a Matriarch leader
+ * @param advisories risks of the configuration; unlike warnings, they do not make an ensemble unhealthy
  */
 public record ServerReport(
         Address address,
@@ -49,7 +50,8 @@ public record ServerReport(
         @Nullable Keeper keeper,
         @Nullable TreeUsage tree,
         List<OverloadCount> overload,
-        List<Long> lagging) {
+        List<Long> lagging,
+        List<String> advisories) {
     /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     public static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
@@ -94,6 +96,7 @@ public record ServerReport(
                 null,
                 null,
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -120,7 +123,8 @@ public record ServerReport(
                 keeper,
                 tree,
                 overload,
-                lagging);
+                lagging,
+                advisories);
     }
 
     public boolean isLeading() {

@@ -50,6 +50,18 @@ public final class EnsembleWarnings {
         return concerns.found;
     }
 
+    /** Returns each advisory once, with the servers that report it. */
+    public static List<String> advisories(EnsembleReport ensemble) {
+        Map<String, List<String>> servers = new TreeMap<>();
+        for (ServerReport server : ensemble.servers()) {
+            server.advisories().forEach(text -> servers.computeIfAbsent(text, none -> new ArrayList<>())
+                    .add(server.name()));
+        }
+        return servers.entrySet().stream()
+                .map(entry -> String.join(", ", entry.getValue()) + ": " + entry.getKey())
+                .toList();
+    }
+
     private void leadership() {
         List<ServerReport> leaders =
                 ensemble.servers().stream().filter(ServerReport::isLeading).toList();

@@ -64,6 +64,7 @@ public final class StatusJson {
         ensemble.unasked().forEach(unasked::add);
         ArrayNode warnings = root.putArray("warnings");
         concerns.forEach(warnings::add);
+        EnsembleWarnings.advisories(ensemble).forEach(root.putArray("advisories")::add);
         return root;
     }
 

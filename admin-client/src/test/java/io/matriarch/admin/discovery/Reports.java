@@ -156,6 +156,7 @@ public final class Reports {
                 null,
                 null,
                 overload,
+                List.of(),
                 List.of());
     }
 

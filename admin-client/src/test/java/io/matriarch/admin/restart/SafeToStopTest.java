@@ -156,6 +156,7 @@ class SafeToStopTest {
                 null,
                 null,
                 List.of(),
+                List.of(),
                 List.of());
 
         assertThat(judge(ensemble(small, following(2, ZXID), leading(3, ZXID)), 2)
@@ -185,7 +186,8 @@ class SafeToStopTest {
                 null,
                 null,
                 List.of(),
-                List.of(1L));
+                List.of(1L),
+                List.of());
         EnsembleReport all = ensemble(following(1, ZXID - 60), following(2, ZXID), leader);
 
         assertThat(judge(all, 2).isSafe()).isFalse();

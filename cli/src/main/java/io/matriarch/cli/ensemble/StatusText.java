@@ -5,6 +5,7 @@ import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.report.WordWrap;
 import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.admin.status.EnsembleWarnings;
 import io.matriarch.admin.status.FailoverForecast;
 import io.matriarch.admin.status.Headline;
 import io.matriarch.admin.status.KeeperSummary;
@@ -61,6 +62,10 @@ final class StatusText {
             printWrapped("", keeper);
         }
         answered.forEach(this::overload);
+        for (String advisory : EnsembleWarnings.advisories(ensemble)) {
+            out.println();
+            printWrapped("NOTE: ", advisory);
+        }
         if (!concerns.isEmpty()) {
             out.println();
             concerns.forEach(concern -> printWrapped("WARNING: ", concern));

@@ -7,6 +7,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
+import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
@@ -73,6 +74,7 @@ public final class ClientPort {
     private final ClientSocket secure;
     private final @Nullable ClientTls tls;
     private final boolean isUnified;
+    private final boolean keepsEmptySubject;
     private long framesReceived;
     private long framesSent;
 
@@ -163,6 +165,7 @@ public final class ClientPort {
         registry.gauge("num_alive_connections", "open client connections", connections::size);
         ClientTlsSettings settings = config.clientTls().orElse(null);
         this.isUnified = settings != null && settings.isUnified();
+        this.keepsEmptySubject = config.get(CertificateKeys.EMPTY_IDENTITY);
         this.tls = settings == null || keys == null
                 ? null
                 : new ClientTls(
@@ -475,7 +478,9 @@ public final class ClientPort {
 
     /** Returns the identities from the client's TLS certificate. */
     List<Id> identities(Conduit conduit) {
-        return tls != null && conduit instanceof ChannelConduit netty ? tls.identities(netty.channel()) : List.of();
+        return tls != null && conduit instanceof ChannelConduit netty
+                ? tls.identities(netty.channel(), keepsEmptySubject)
+                : List.of();
     }
 
     /** Returns the trace mask, as {@code gtmk} does. */

@@ -192,7 +192,9 @@ final class ConfigReader {
         builder.membership(membership, own);
         if (membership.isEnsemble()) {
             int first = settings.problems().size();
-            builder.quorumTls(QuorumTlsKeys.tls(settings));
+            QuorumTls quorumTls = QuorumTlsKeys.tls(settings);
+            CertificateKeys.checkAuthorization(settings, quorumTls);
+            builder.quorumTls(quorumTls);
             builder.quorumSasl(QuorumSaslKeys.sasl(settings));
             settings.attribute(Restriction.SECURITY_SETUP, first);
         } else {

@@ -3,11 +3,13 @@ package io.matriarch.server.quorum;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Dialler;
 import io.matriarch.server.link.EventQueue;
 import io.matriarch.server.link.Link;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.Outbox;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.PlainSocket;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
@@ -28,6 +30,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private final LinkTable links;
     private final Consumer<Outbox> touched;
     private final PeerBacklogs backlogs;
+    private final AddressBook book;
     private final ReceiveBuffer received = new ReceiveBuffer();
 
     private @Nullable ServerId learner;
@@ -81,7 +85,9 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             EventQueue events,
             LinkTable links,
             Consumer<Outbox> touched,
-            PeerBacklogs backlogs) {
+            PeerBacklogs backlogs,
+            AddressBook book) {
+        this.book = book;
         this.id = id;
         this.origin = origin;
         this.lengthLimit = lengthLimit;
@@ -320,13 +326,29 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             }
             QuorumPacket packet = QuorumPacket.decode(received.take(size));
             traffic.received(packet);
-            if (packet.type() == PacketType.FOLLOWERINFO || packet.type() == PacketType.OBSERVERINFO) {
+            if (learner == null
+                    && (packet.type() == PacketType.FOLLOWERINFO || packet.type() == PacketType.OBSERVERINFO)) {
                 learner = idOf(packet);
+                logIfNotMember();
             }
             events.add(new Event.PacketReceived(id, packet));
             if (origin == Origin.DIALLED && packet.type() == PacketType.SNAP) {
                 snapshot = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, lengthLimit);
             }
+        }
+    }
+
+    /** Such a learner receives all data, so an audit needs to know who it was. */
+    private void logIfNotMember() {
+        if (learner != null && channel != null && book.member(learner) == null) {
+            X509Certificate certificate = PeerCertificate.of(channel);
+            events.trace(new TraceEvent.Notice(
+                    TraceEvent.Topic.ZAB,
+                    "a learner that is not a member, such as a backup, connected from " + address() + " with ID "
+                            + learner + " and "
+                            + (certificate == null
+                                    ? "no certificate"
+                                    : "the certificate " + PeerCertificate.identity(certificate))));
         }
     }
 

@@ -293,6 +293,6 @@ public final class QuorumPort {
     }
 
     private QuorumLink link(LinkId id, QuorumLink.Origin origin) {
-        return new QuorumLink(id, origin, lengthLimit, events, links, touched, backlogs);
+        return new QuorumLink(id, origin, lengthLimit, events, links, touched, backlogs, book);
     }
 }

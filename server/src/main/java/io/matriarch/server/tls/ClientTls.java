@@ -4,6 +4,7 @@ import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Gate;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.metrics.HandshakeMeter;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,21 +117,25 @@ public final class ClientTls {
      * session.
      */
     public List<Id> identities(Channel channel) {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls == null) {
+        return identities(channel, false);
+    }
+
+    /** As {@link #identities(Channel)}. With {@code keepsEmptySubject}, all certificates without a subject have the empty identity. */
+    @Internal
+    public List<Id> identities(Channel channel, boolean keepsEmptySubject) {
+        if (!isSpokenOn(channel)) {
             if (config.isUnified()) {
                 warnings.warn("a client at " + Handshakes.hostOf(channel) + " uses plaintext; " + UNIFIED_REMEDY);
             }
             return List.of();
         }
-        try {
-            X509Certificate shown = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-            // Compat: the subject in RFC 2253 format.
-            String subject = shown.getSubjectX500Principal().getName();
-            Id id = new Id(SCHEME, subject);
-            return subject.equals(superUser) ? List.of(new Id(SUPER, subject), id) : List.of(id);
-        } catch (SSLPeerUnverifiedException e) {
+        X509Certificate shown = PeerCertificate.of(channel);
+        if (shown == null) {
             return List.of();
         }
+        String subject =
+                keepsEmptySubject ? shown.getSubjectX500Principal().getName() : PeerCertificate.identity(shown);
+        Id id = new Id(SCHEME, subject);
+        return subject.equals(superUser) ? List.of(new Id(SUPER, subject), id) : List.of(id);
     }
 }

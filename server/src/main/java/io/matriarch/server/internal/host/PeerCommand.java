@@ -13,6 +13,7 @@ import io.matriarch.server.json.JsonLine;
 import io.matriarch.server.metrics.OverloadCount;
 import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.ServerWarnings;
+import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.wire.client.KeeperFlag;
 import io.matriarch.wire.election.HostPort;
 import java.util.LinkedHashMap;
@@ -91,6 +92,7 @@ final class PeerCommand {
         more.put("keeperReason", keeper.reason());
         more.putAll(treeSizes(core));
         more.put("warnings", warnings.active());
+        more.put("advisories", PeerAuthorization.advisories(config));
         more.put("overload", overload(core));
         more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";

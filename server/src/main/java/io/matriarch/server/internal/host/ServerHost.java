@@ -7,6 +7,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.tree.DataTree;
@@ -50,6 +51,7 @@ import io.matriarch.server.metrics.StepMonitor;
 import io.matriarch.server.quorum.QuorumLink;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.server.sasl.PeerSasl;
+import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.server.tls.PeerTls;
 import io.matriarch.server.waiting.WaitWatch;
 import io.matriarch.storage.StorageLane;
@@ -153,7 +155,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 ? null
                 : new PeerTls(keys.servers(), transport.loop(), book, peerWarnings, config.openingTimeoutMillis());
         this.gates = new PeerGates(
-                peerTls == null ? Gate.OPEN : peerTls,
+                peerTls == null ? Gate.OPEN : PeerAuthorization.after(peerTls, config, book, peerWarnings),
                 config.quorumSasl()
                         .<Gate>map(sasl ->
                                 new PeerSasl(sasl, peerWarnings, config.openingTimeoutMillis(), book, transport.loop()))
@@ -170,6 +172,8 @@ public final class ServerHost implements CoreLoop.Owner {
         this.heap = new HeapMonitor(transport.loop(), metrics.registry(), warnings, coreLoop::trace);
         startMonitors(transport.loop());
         traces.begin();
+        PeerAuthorization.advisories(config)
+                .forEach(text -> traces.trace(new TraceEvent.Notice(TraceEvent.Topic.ZAB, text)));
     }
 
     /** Starts the periodic checks. Their warnings are reported in the order of registration. */

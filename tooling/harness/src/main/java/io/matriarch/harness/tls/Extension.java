@@ -7,6 +7,7 @@ import static io.matriarch.harness.tls.Asn1.encode;
 import static io.matriarch.harness.tls.Asn1.hex;
 
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -38,9 +39,17 @@ public final class Extension {
 
     /** Returns subject alternative names from a list such as {@code dns:zk1,ip:127.0.0.1}. */
     public static Extension alternativeNames(String names) {
-        return of(
-                "551d11",
-                Arrays.stream(names.split(",")).map(Extension::generalName).toArray(byte[][]::new));
+        return of("551d11", generalNames(names));
+    }
+
+    /** The names must be critical if the subject is empty. */
+    static Extension criticalAlternativeNames(String names) {
+        return new Extension(
+                encode(SEQUENCE, hex("0603551d110101ff"), encode(OCTET_STRING, encode(SEQUENCE, generalNames(names)))));
+    }
+
+    private static byte[][] generalNames(String names) {
+        return Arrays.stream(names.split(",")).map(Extension::generalName).toArray(byte[][]::new);
     }
 
     /** Returns the location of the issuer's certificate revocation list. */
@@ -67,9 +76,12 @@ public final class Extension {
         if (name.startsWith("dns:")) {
             return encode(DNS_NAME, ascii(name.substring("dns:".length())));
         }
+        if (name.startsWith("uri:")) {
+            return encode(URI, ascii(name.substring("uri:".length())));
+        }
         if (!name.startsWith("ip:")) {
             throw new IllegalArgumentException(
-                    "Invalid alternative name '" + name + "': expected dns:NAME or ip:ADDRESS");
+                    "Invalid alternative name '" + name + "': expected dns:NAME, uri:URI or ip:ADDRESS");
         }
         try {
             return encode(

@@ -78,6 +78,11 @@ public record TestIdentity(KeyPair keys, X509Certificate certificate) {
         return create(certificate.getSubjectX500Principal(), keys, name, subject, fromDays, toDays, extensions);
     }
 
+    /** Issues a certificate without a subject, for names such as {@code dns:app,uri:spiffe://example.com/app}. */
+    public TestIdentity issueWithoutSubject(String names) {
+        return issue("", DEFAULT_DAYS, Extension.criticalAlternativeNames(names));
+    }
+
     /** Issues the certificate of an intermediate CA. */
     public TestIdentity intermediate(String name, int days) {
         return issue(name, days, Extension.CA);
@@ -176,7 +181,7 @@ public record TestIdentity(KeyPair keys, X509Certificate certificate) {
     }
 
     private static X500Principal principal(String name) {
-        return new X500Principal("CN=" + name);
+        return new X500Principal(name.isEmpty() ? "" : "CN=" + name);
     }
 
     private static byte[] time(int days) {
