@@ -1,5 +1,6 @@
 package io.matriarch.cli;
 
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,6 +24,23 @@ final class ReleasedAbbreviations {
         keep(root, "server", "--help", "--h", "--he");
         keep(root, "sidecar", "--max-connections", "--m");
         keep(root, "witness", "--socket", "--s");
+        keepDespiteContext(root);
+    }
+
+    /** Leaves the first letters of {@code --context} to the one other option of a command that starts with them. */
+    private static void keepDespiteContext(CommandLine parent) {
+        parent.getSubcommands().forEach((command, line) -> {
+            List<String> names = List.copyOf(line.getCommandSpec().optionsMap().keySet());
+            for (String prefix : List.of("--c", "--co", "--con")) {
+                List<String> others = names.stream()
+                        .filter(name -> name.startsWith(prefix) && !name.equals("--context"))
+                        .toList();
+                if (names.contains("--context") && others.size() == 1) {
+                    keep(parent, command, others.get(0), prefix);
+                }
+            }
+            keepDespiteContext(line);
+        });
     }
 
     /** Adds a hidden option that replaces itself with the full name. */

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import java.util.List;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.contact.ConnectionOptions;
@@ -41,8 +42,10 @@ public final class CheckOptions {
 
     /** Creates the connection options, which the command declares as another mixin. */
     public static ConnectionOptions connection() {
-        return new ConnectionOptions(
+        ConnectionOptions connection = new ConnectionOptions(
                 "Their connections and watches are compared with the limits. By default, no server is contacted.");
+        connection.worksOnFiles(List.of());
+        return connection;
     }
 
     /** Queries the servers that {@code --servers} lists. */

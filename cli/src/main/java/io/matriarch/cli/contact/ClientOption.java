@@ -1,5 +1,8 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Address;
+import java.util.function.Supplier;
+import java.util.Map;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.candidate.TlsSocket;
@@ -16,13 +19,24 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The authentication and TLS options that all client commands share. */
+/** The context, authentication and TLS options that all client commands share. */
 public final class ClientOption {
-    /** Keys in the client configuration file that must be set as system properties to take effect. */
-    private static final List<String> OF_THE_JVM =
-            List.of("java.security.auth.login.config", "java.security.krb5.conf");
+    private final Contexts contexts;
 
-    private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
+    /** Supplies the servers that the command line names in any way; null if it leaves that to the context. */
+    private final Supplier<@Nullable List<Address>> target;
+
+    private @Nullable Selection selection;
+
+    /** The context in effect, and the value of {@code --context} that selects it again. */
+    private record Selection(@Nullable String name, @Nullable Context context) {}
+
+    @Option(
+            names = "--context",
+            paramLabel = "NAME|PATH",
+            description = "The context that supplies servers, TLS and credentials, or 'none' (default: MATRIARCH_CONTEXT, else"
+                    + " that of 'matriarch context use').")
+    private @Nullable String contextFlag;
 
     @Option(
             names = "--auth",
@@ -36,6 +50,54 @@ public final class ClientOption {
             paramLabel = "FILE",
             description = "Properties file with ZooKeeper client settings, such as TLS and SASL.")
     private @Nullable Path file;
+
+    /** Creates the options for a command that names no servers. */
+    public ClientOption() {
+        this(new Contexts(System.getenv()), () -> null);
+    }
+
+    ClientOption(Contexts contexts, Supplier<@Nullable List<Address>> target) {
+        this.contexts = contexts;
+        this.target = target;
+    }
+
+    /**
+     * Returns the context in effect; null if there is none. A context from {@code --context} or the environment always applies. The default
+     * context applies only to its own servers.
+     *
+     * @throws IllegalArgumentException if the context is invalid
+     */
+    public @Nullable Context context() {
+        return selection().context();
+    }
+
+    private Selection selection() {
+        if (selection == null) {
+            String name = contexts.requested(contextFlag);
+            if (name != null) {
+                Context context = name.equals(Contexts.NONE) ? null : contexts.read(name);
+                selection = new Selection(contexts.portable(name), context);
+            } else {
+                Context context = applicableDefault();
+                selection = new Selection(context == null ? null : contexts.defaultName(), context);
+            }
+        }
+        return selection;
+    }
+
+    private @Nullable Context applicableDefault() {
+        List<Address> named = target.get();
+        if (named == null) {
+            return contexts.readDefault();
+        }
+        try {
+            Context context = named.isEmpty() ? null : contexts.readDefault();
+            return context != null && context.lists(named) ? context : null;
+        } catch (IllegalArgumentException e) {
+            // A broken default must not stop a command that does not rely on it.
+            return null;
+        }
+    }
 
     /**
      * Returns the settings and credentials that the options specify.
@@ -51,9 +113,7 @@ public final class ClientOption {
         List<Credentials> credentials = new ArrayList<>();
         for (String source : sources) {
             int colon = source.indexOf(':');
-            if (isSecretTaken
-                    && source.indexOf(':', colon + 1) > 0
-                    && !Files.exists(Path.of(source.substring(colon + 1)))) {
+            if (isSecretTaken && isLiteral(source)) {
                 credentials.add(Credentials.of(source.substring(0, colon), source.substring(colon + 1)));
                 continue;
             }
@@ -63,13 +123,28 @@ public final class ClientOption {
                 throw new IllegalArgumentException("--auth: " + e.getMessage(), e);
             }
         }
-        return new ClientAccess(settings("--client-configuration", file), List.copyOf(credentials));
+        Context context = context();
+        if (context == null) {
+            return new ClientAccess(settings("--client-configuration", file), List.copyOf(credentials));
+        }
+        String own = "--client-configuration " + file;
+        Map<String, String> values = context.clientSettings(file == null ? Map.of() : ClientSettings.read(own, file));
+        return new ClientAccess(
+                ClientSettings.of(file == null ? context.toString() : context + " with " + own, values),
+                sources.isEmpty() ? context.credentials() : List.copyOf(credentials));
     }
 
-    /** Returns the options as arguments for another command. They contain no secret if {@link #access()} accepts them. */
+    /** Returns the options as arguments for another command. They contain no secret. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>();
-        sources.forEach(source -> arguments.addAll(List.of("--auth", source)));
+        String name = selection().name();
+        if (name != null) {
+            arguments.addAll(List.of("--context", name));
+        }
+        for (String source : sources) {
+            String shown = isLiteral(source) ? source.replaceFirst("(?s):.*", ":FILE") : withAbsoluteFile(source, Path.of(""));
+            arguments.addAll(List.of("--auth", shown));
+        }
         if (file != null) {
             arguments.addAll(
                     List.of("--client-configuration", file.toAbsolutePath().toString()));
@@ -83,46 +158,21 @@ public final class ClientOption {
      * @throws IllegalArgumentException if they are invalid; the message names {@code option}
      */
     public static ZKClientConfig settings(String option, @Nullable Path named) {
-        ZKClientConfig settings = new ZKClientConfig();
-        if (named != null) {
-            Properties lines = lines(option, named);
-            for (String key : lines.stringPropertyNames()) {
-                String value = lines.getProperty(key).strip();
-                if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {
-                    throw new IllegalArgumentException(option + " " + named + ": " + key
-                            + " has no effect; the client setting is zookeeper." + key);
-                }
-                if (OF_THE_JVM.contains(key) && System.getProperty(key) == null) {
-                    System.setProperty(key, value);
-                }
-                settings.setProperty(key, value);
-            }
-        }
-        if (settings.getBoolean(ZKClientConfig.SECURE_CLIENT)
-                && settings.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
-            // Compat: the client's default socket ignores the TLS setting and would connect in plaintext.
-            settings.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
-        }
-        if (TlsSocket.isWanted(settings)) {
-            try {
-                TlsSocket.check(settings);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(
-                        (named == null ? "" : option + " " + named + ": ") + e.getMessage(), e);
-            }
-        }
-        return settings;
+        String origin = named == null ? "" : option + " " + named;
+        return ClientSettings.of(origin, named == null ? Map.of() : ClientSettings.read(origin, named));
     }
 
-    private static Properties lines(String option, Path file) {
-        try {
-            Properties lines = new Properties();
-            lines.load(new StringReader(TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)));
-            return lines;
-        } catch (IOException e) {
-            throw new IllegalArgumentException(option + " " + file + ": " + TextFileDecoder.describeReadError(e), e);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(option + " " + file + ": " + e.getMessage(), e);
-        }
+    private static boolean isLiteral(String source) {
+        String rest = source.substring(source.indexOf(':') + 1);
+        return rest.contains(":") && !Files.exists(Path.of(rest));
+    }
+
+    /** Resolves the source of {@code SCHEME:SOURCE} against {@code directory}, unless it is an environment variable. */
+    static String withAbsoluteFile(String text, Path directory) {
+        int start = text.indexOf(':') + 1;
+        String source = text.substring(start);
+        Path path = directory.resolve(source).toAbsolutePath();
+        boolean isVariable = System.getenv(source) != null || (source.matches("[A-Z0-9_]*") && !Files.isRegularFile(path));
+        return start == 0 || isVariable ? text : text.substring(0, start) + path;
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import java.util.Collection;
 import io.matriarch.admin.connection.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,10 @@ public final class ConnectionOptions {
     private CommandSpec spec = CommandSpec.create();
 
     @Mixin
-    private ClientOption client = new ClientOption();
+    private ClientOption client;
+
+    /** The client addresses in the files that the command works on; null if it works on none. */
+    private @Nullable List<Address> ofFiles;
 
     /**
      * Creates the options for one command.
@@ -30,6 +34,11 @@ public final class ConnectionOptions {
      * @param aliases other names of {@code --servers}
      */
     public ConnectionOptions(String details, String... aliases) {
+        this(new Contexts(System.getenv()), details, aliases);
+    }
+
+    ConnectionOptions(Contexts contexts, String details, String... aliases) {
+        client = new ClientOption(contexts, this::target);
         servers = OptionSpec.builder("--servers", aliases)
                 .paramLabel("HOSTS")
                 .type(List.class)
@@ -49,16 +58,60 @@ public final class ConnectionOptions {
         return client;
     }
 
-    /** Returns whether {@code --servers} was specified. */
+    /**
+     * Declares that the command works on a configuration or on data, which may belong to any ensemble. The default context then applies
+     * only if it lists the servers of {@code --servers}, or else {@code members}. Call it before the other methods.
+     *
+     * @param members the client addresses that the files name; empty if they are unknown
+     */
+    public void worksOnFiles(Collection<Address> members) {
+        ofFiles = List.copyOf(members);
+    }
+
+    private @Nullable List<Address> target() {
+        String text = ownConnectString();
+        try {
+            return text == null ? ofFiles : parse(text);
+        } catch (IllegalArgumentException e) {
+            // The command reports the invalid address.
+            return List.of();
+        }
+    }
+
+    /** Like {@link ClientOption#context()}, but throws ParameterException. */
+    public @Nullable Context context() {
+        try {
+            return client.context();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the options as arguments for another command. They contain no secret. */
+    public List<String> arguments() {
+        String own = ownConnectString();
+        List<String> arguments = new ArrayList<>(own == null ? List.of() : List.of("--servers", own));
+        arguments.addAll(client.arguments());
+        return arguments;
+    }
+
+    /** Returns whether {@code --servers} or the context names servers. */
     public boolean hasServers() {
         return connectString() != null;
+    }
+
+    /** Returns the value of {@code --servers}, else the servers of the context, else null. It may end with a chroot. */
+    public @Nullable String connectString() {
+        String own = ownConnectString();
+        Context context = context();
+        return own != null || context == null ? own : context.servers();
     }
 
     /**
      * Returns the value of {@code --servers}, which may end with a chroot; null if it is absent. Repeated options add up, unless the command
      * lets the last value of an option win.
      */
-    public @Nullable String connectString() {
+    public @Nullable String ownConnectString() {
         List<String> values = servers.getValue();
         if (values == null || values.isEmpty()) {
             return null;
@@ -81,25 +134,31 @@ public final class ConnectionOptions {
     /**
      * Returns the addresses in the order specified, for a command that works on whole servers.
      *
-     * @throws ParameterException if an address is invalid or there is a chroot
+     * @throws ParameterException if an address is invalid or {@code --servers} has a chroot
      */
     public List<Address> addresses() {
-        String text = connectString();
+        String text = ownConnectString();
         if (text == null) {
-            return List.of();
+            Context context = context();
+            return context == null ? List.of() : context.addresses();
         } else if (text.contains("/")) {
             throw invalid("'" + text + "' has a path, but this command works on whole servers:"
                     + " expected host:port[,host:port...] without a chroot");
         }
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Parses the addresses of a connect string, and ignores its chroot. */
+    static List<Address> parse(String text) {
         List<Address> addresses = new ArrayList<>();
-        for (String server : text.replaceFirst(",+$", "").split(",", -1)) {
+        for (String server : text.replaceFirst(",*(/.*)?$", "").split(",", -1)) {
             // A number alone is a port without its host.
             boolean lacksPort = server.strip().matches("\\[.*]|(?![0-9]+$)[^:]+");
-            try {
-                addresses.add(Address.parse(lacksPort ? server + ":" + DEFAULT_PORT : server));
-            } catch (IllegalArgumentException e) {
-                throw invalid(String.valueOf(e.getMessage()));
-            }
+            addresses.add(Address.parse(lacksPort ? server + ":" + DEFAULT_PORT : server));
         }
         return List.copyOf(addresses);
     }

@@ -42,7 +42,12 @@ public class ServersOption {
         timeoutMillis = defaultTimeoutSeconds * 1000L;
     }
 
-    /** Returns whether {@code --servers} was specified. */
+    /** Returns the underlying options. */
+    public final ConnectionOptions connection() {
+        return connection;
+    }
+
+    /** Returns whether {@code --servers} or the context names servers. */
     public final boolean isGiven() {
         return connection.hasServers();
     }

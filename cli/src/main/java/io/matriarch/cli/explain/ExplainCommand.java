@@ -88,6 +88,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (!dataDirs.isEmpty()) {
+            servers.connection().worksOnFiles(List.of());
+        }
         if (!servers.isGiven() && dataDirs.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--servers or --data-dir is missing");
         }

@@ -126,6 +126,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         validatePath();
+        connection.worksOnFiles(List.of());
         PrintWriter out = spec.commandLine().getOut();
         try {
             ClientSources sources = new ClientSources(

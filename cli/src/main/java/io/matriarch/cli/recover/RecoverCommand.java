@@ -100,12 +100,14 @@ public final class RecoverCommand implements Callable<Integer> {
                     spec.commandLine(),
                     zooCfg + " configures a standalone server, which needs no quorum. Start it, or restore a backup.");
         }
+        servers.connection().worksOnFiles(List.of());
         long seenEpoch = seenEpoch();
         RecoverySettings settings = new RecoverySettings(
                 zooCfg,
                 config,
                 locations,
-                servers.named(),
+                // A context also lists the lost servers, so only --servers names survivors.
+                servers.connection().ownConnectString() == null ? List.of() : servers.named(),
                 servers.network(null),
                 seenEpoch,
                 isForced,

@@ -196,7 +196,7 @@ final class RestoreOptions {
             require(given.hasMatchedOption("--from"), "Missing required option: '--from=DIR'");
             require((at == null) != (before == null), "give either --at or --before");
         }
-        require(connection.hasServers() == (dataDir == null), "give either --servers or --data-dir");
+        require(dataDir == null ? connection.hasServers() : connection.ownConnectString() == null, "give either --servers or --data-dir");
         require(path == null || dataDir == null, "--path needs --servers; --data-dir restores the whole database");
         require(
                 path != null || (to == null && !overwrites && !deletesExtra),
@@ -218,7 +218,7 @@ final class RestoreOptions {
                             && url.getQuery() == null,
                     "--admin needs URLs such as http://zk1:8080, without credentials");
         }
-        if (connection.hasServers()) {
+        if (dataDir == null) {
             require(
                     path != null || connectString().getChrootPath() == null,
                     "--servers has a chroot, but without --path the whole database is restored; add --path /");

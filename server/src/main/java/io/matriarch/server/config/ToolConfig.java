@@ -1,5 +1,9 @@
 package io.matriarch.server.config;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.Set;
 import io.matriarch.server.internal.Internal;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -56,6 +60,29 @@ public final class ToolConfig {
         Settings settings = load(zooCfg);
         boolean isUsed = settings.get(QuorumSaslKeys.LEARNER_SASL);
         return valid(settings, Optional.ofNullable(isUsed ? QuorumSaslKeys.sasl(settings) : null));
+    }
+
+    /** Returns the keys that configure TLS and SASL for connections to quorum ports. */
+    public static Set<String> observerKeys() {
+        Set<String> keys = new TreeSet<>(ConfigKeys.supported());
+        keys.removeIf(key -> !key.startsWith("sslQuorum") && !key.startsWith("ssl.quorum.") && !key.startsWith("quorum.auth."));
+        return keys;
+    }
+
+    /** Returns the key among {@code known} that differs from {@code key} only by a prefix or by typing errors; null if there is none. */
+    public static @Nullable String similarKey(String key, Set<String> known) {
+        String nearest = null;
+        int least = Math.min(3, key.length() / 4) + 1;
+        for (String candidate : known) {
+            int distance = candidate.endsWith("." + key) || key.endsWith("." + candidate)
+                    ? 0
+                    : KeySpelling.distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+            if (distance < least) {
+                least = distance;
+                nearest = candidate;
+            }
+        }
+        return nearest;
     }
 
     private static Settings load(Path zooCfg) {

@@ -1,0 +1,181 @@
+package io.matriarch.cli.contact;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.Credentials;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.zookeeper.common.PathUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A description of how to reach an ensemble: its servers, admin ports, TLS and credentials. See docs/contexts.md. The methods throw
+ * IllegalArgumentException with a message that names the file and the key.
+ */
+public final class Context {
+    /** The name of the context file in a directory. */
+    public static final String FILE_NAME = "context.properties";
+
+    private final Path file;
+    private final Map<String, String> values = new TreeMap<>();
+    private final List<Address> addresses;
+    private final List<URI> adminUrls;
+
+    Context(Path file, Map<String, String> lines) {
+        this.file = file;
+        lines.forEach(this::add);
+        addresses = parseServers();
+        adminUrls = list(ContextKeys.ADMIN_URLS).map(this::parseUrl).toList();
+    }
+
+    /** Reads a context and checks its syntax. The files that it names are opened only when they are needed. */
+    public static Context read(Path fileOrDirectory) {
+        Path file = (Files.isDirectory(fileOrDirectory) ? fileOrDirectory.resolve(FILE_NAME) : fileOrDirectory).toAbsolutePath();
+        Map<String, String> lines = ClientSettings.read("context " + file, file);
+        if (lines.isEmpty()) {
+            throw new IllegalArgumentException("context " + file + ": the file has no settings; expected at least " + ContextKeys.SERVERS);
+        }
+        return new Context(file, lines);
+    }
+
+    private void add(String key, String value) {
+        String problem = ContextKeys.problem(key);
+        if (problem != null) {
+            throw new IllegalArgumentException(this + ": " + problem);
+        } else if (key.equals("zookeeper.client.secure") && !value.matches("(?i)true|false")) {
+            // ZooKeeper's client treats any other value as false, and would send the credentials in plaintext.
+            throw invalid(key, "expected true or false, not '" + value + "'");
+        } else if (!value.isEmpty()) {
+            values.put(key, ContextKeys.isFile(key) ? file.resolveSibling(value).toString() : value);
+        }
+    }
+
+    private List<Address> parseServers() {
+        String text = servers();
+        if (text == null) {
+            return List.of();
+        }
+        text = text.replaceAll("\\s*,\\s*", ",");
+        values.put(ContextKeys.SERVERS, text);
+        try {
+            if (!text.matches("[\\w.:,%\\[\\]-]+(/\\S*)?")) {
+                throw new IllegalArgumentException("expected HOST:PORT[,HOST:PORT...][/CHROOT], not '" + text + "'");
+            } else if (text.contains("/")) {
+                PathUtils.validatePath(text.substring(text.indexOf('/')));
+            }
+            return ConnectionOptions.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw invalid(ContextKeys.SERVERS, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private URI parseUrl(String text) {
+        try {
+            URI url = new URI(text);
+            if (text.matches("https?://[^@?#]+") && url.getHost() != null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Reported below, without the value, which may contain a password.
+        }
+        throw invalid(ContextKeys.ADMIN_URLS, "expected URLs such as https://zk1:8080, separated by commas and without credentials");
+    }
+
+    /** Returns the absolute path of the file. */
+    public Path file() {
+        return file;
+    }
+
+    /** Returns the connect string, which may end with a chroot; null if the context names no servers. */
+    public @Nullable String servers() {
+        return values.get(ContextKeys.SERVERS);
+    }
+
+    /** Returns the addresses of {@link #servers()}. */
+    public List<Address> addresses() {
+        return addresses;
+    }
+
+    /** Returns the URLs of the admin ports; empty if they are to be discovered. */
+    public List<URI> adminUrls() {
+        return adminUrls;
+    }
+
+    /** Returns the default ACL of new znodes, in the shell's syntax; null if there is none. */
+    public @Nullable String acl() {
+        return values.get(ContextKeys.ACL);
+    }
+
+    /** Returns the client settings and credentials, and makes the JAAS and Kerberos files known to the JVM. */
+    public ClientAccess access() {
+        return new ClientAccess(ClientSettings.of(toString(), clientSettings(Map.of())), credentials());
+    }
+
+    /** Returns the settings for quorum ports, with the keys of zoo.cfg. */
+    public Map<String, String> quorumSettings() {
+        return select(ContextKeys::isForQuorum);
+    }
+
+    Map<String, String> clientSettings(Map<String, String> overrides) {
+        Map<String, String> settings = select(key -> ContextKeys.isForClient(key) && !overrides.containsKey(key));
+        settings.putAll(overrides);
+        return settings;
+    }
+
+    private Map<String, String> select(Predicate<String> isWanted) {
+        Map<String, String> selected = new TreeMap<>(values);
+        selected.keySet().removeIf(isWanted.negate());
+        selected.forEach((key, value) -> {
+            if (ContextKeys.isFile(key) && !Files.isReadable(Path.of(value))) {
+                throw invalid(key, value + (Files.notExists(Path.of(value)) ? " does not exist" : " is not readable by this user"));
+            }
+        });
+        return selected;
+    }
+
+    List<Credentials> credentials() {
+        try {
+            return list(ContextKeys.AUTH)
+                    .map(source -> Credentials.parse(ClientOption.withAbsoluteFile(source, file.resolveSibling("")), System.getenv()))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw invalid(ContextKeys.AUTH, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns whether all of {@code others} are among the servers. Host names are not resolved. */
+    boolean lists(Collection<Address> others) {
+        return others.stream().allMatch(other -> addresses.stream()
+                .anyMatch(own -> own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
+    }
+
+    /** Returns all settings, with absolute paths and masked secrets. */
+    Map<String, String> printable() {
+        Map<String, String> shown = new TreeMap<>(values);
+        shown.replaceAll((key, value) -> ContextKeys.isPrintable(key) ? value : "***");
+        // A password that was entered instead of its file.
+        shown.computeIfPresent(ContextKeys.AUTH, (key, value) -> value.replaceFirst(":[^,]*:.*", ":***"));
+        return shown;
+    }
+
+    private Stream<String> list(String key) {
+        return Stream.of(values.getOrDefault(key, "").split(",", -1)).map(String::strip).filter(item -> !item.isEmpty());
+    }
+
+    private IllegalArgumentException invalid(String key, String problem) {
+        return new IllegalArgumentException(this + ": " + key + ": " + problem);
+    }
+
+    @Override
+    public String toString() {
+        return "context " + file;
+    }
+}

@@ -1,0 +1,69 @@
+package io.matriarch.cli.contact;
+
+import io.matriarch.server.config.ToolConfig;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of a context file. */
+final class ContextKeys {
+    static final String SERVERS = "matriarch.servers";
+    static final String ADMIN_URLS = "matriarch.adminUrls";
+    static final String AUTH = "matriarch.auth";
+    static final String ACL = "matriarch.acl";
+    static final String QUORUM_JAAS = "matriarch.quorum.jaas";
+    static final String JAAS = "java.security.auth.login.config";
+    static final String KRB5 = "java.security.krb5.conf";
+
+    private static final String CLIENT = "zookeeper.";
+    private static final Set<String> QUORUM = ToolConfig.observerKeys();
+    private static final Set<String> KNOWN = known();
+
+    private ContextKeys() {}
+
+    private static Set<String> known() {
+        Set<String> keys = new TreeSet<>(QUORUM);
+        keys.addAll(List.of(SERVERS, ADMIN_URLS, AUTH, ACL, QUORUM_JAAS, JAAS, KRB5, "jute.maxbuffer"));
+        QUORUM.stream()
+                .filter(key -> key.startsWith("ssl.quorum."))
+                .forEach(key -> keys.add(key.replace("ssl.quorum.", "zookeeper.ssl.")));
+        List.of("client.secure", "clientCnxnSocket", "fips-mode", "request.timeout", "sasl.client", "sasl.clientconfig",
+                        "sasl.client.username", "sasl.client.canonicalize.hostname", "server.principal", "server.realm")
+                .forEach(key -> keys.add(CLIENT + key));
+        return keys;
+    }
+
+    /** Returns whether the key applies to connections to quorum ports. */
+    static boolean isForQuorum(String key) {
+        return QUORUM.contains(key) || key.equals(QUORUM_JAAS);
+    }
+
+    /** Returns whether the key is a setting of ZooKeeper's client or of the JVM. */
+    static boolean isForClient(String key) {
+        return !isForQuorum(key) && !List.of(SERVERS, ADMIN_URLS, AUTH, ACL).contains(key);
+    }
+
+    /** Returns whether the value is the path of a file. */
+    static boolean isFile(String key) {
+        return key.matches(".*Store\\.\\w*([lL]ocation|Path)") || List.of(JAAS, KRB5, QUORUM_JAAS).contains(key);
+    }
+
+    /** Returns whether the value is known not to be a secret. */
+    static boolean isPrintable(String key) {
+        return KNOWN.contains(key) && !key.endsWith(".password");
+    }
+
+    /** Returns why the key is invalid; null if it is valid. */
+    static @Nullable String problem(String key) {
+        if (KNOWN.contains(key)) {
+            return null;
+        }
+        String nearest = ToolConfig.similarKey(key, KNOWN);
+        if (nearest != null) {
+            return "unknown key " + key + "; did you mean " + nearest + "?";
+        }
+        // Each release of ZooKeeper's client adds settings.
+        return key.startsWith(CLIENT) ? null : "unknown key " + key + "; docs/contexts.md lists the keys";
+    }
+}
