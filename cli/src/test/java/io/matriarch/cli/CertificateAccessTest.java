@@ -66,8 +66,8 @@ class CertificateAccessTest {
     }
 
     @Test
-    void onlyMembersAndAllowedSubjectsJoin() throws Exception {
-        start(2, MEMBERS_ONLY + "matriarch.quorum.allowedSubjects=CN=other; CN=backup, O=Example");
+    void onlyMembersAndBackupsJoin() throws Exception {
+        start(2, MEMBERS_ONLY + "matriarch.quorum.backupSubjects=CN=other; CN=backup, O=Example");
 
         assertThat(backUp("shop").exitCode).isNotZero();
         await().until(() -> isLogged("CN=shop", "127.0.0.1", "matriarch.quorum.allowedSubjects"));

@@ -132,7 +132,7 @@ public final class MatriarchServer implements AutoCloseable {
         FileSystem volume = new TolerantFileSystem(disk, warning -> LOG.warn("server {}: {}", config.self(), warning));
         DirectoryLocks locks = DirectoryLocks.takeOn(volume, config.dataDir(), config.dataLogDir());
         AuditLog audit = new AuditLog(config.isAudited(), traces);
-        HttpPorts ports = HttpPorts.open(config, keys.admin());
+        HttpPorts ports = HttpPorts.open(config, keys);
         try {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
             SlowFsyncReporter files = new SlowFsyncReporter(

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class AdminCaller {
     /** The end of every error message for a request that the policy denies. */
     static final String REMEDY = "Send 'Authorization: digest USER:PASSWORD' for the super user"
-            + " (DigestAuthenticationProvider.superDigest) or for a user to whom the ACL of / grants all permissions by name."
-            + " admin.enforceClientAccess=false disables this check.";
+            + " (DigestAuthenticationProvider.superDigest) or for a user to whom the ACL of / grants all permissions by name,"
++ " or present such a user's client certificate over HTTPS. SASL does not identify a caller on this port." + " admin.enforceClientAccess=false disables this check.";
 
     private static final String IP = "ip";
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0:){7})1]?");
@@ -54,14 +54,15 @@ final class AdminCaller {
         this.isLocal = isLocal;
     }
 
-    /** Returns the sender of {@code request}, without identities. Compat: a trusted proxy may supply the address in X-Forwarded-For. */
+    /** Returns the sender of {@code request}, identified only by its certificate. Compat: a trusted proxy may set X-Forwarded-For. */
     static AdminCaller at(ServerConfig config, HttpRequest request) {
         String forwarded = config.admin().isForwardedTrusted() ? request.header("X-Forwarded-For") : null;
         boolean isPeerLocal = request.remote().getAddress().isLoopbackAddress();
         if (forwarded == null) {
-            return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal);
+            return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal).with(request.identities());
         }
-        String address = forwarded.split(",", 2)[0].strip();
+        // The certificate belongs to the proxy, not to the caller.
+String address = forwarded.split(",", 2)[0].strip();
         return new AdminCaller(config, address, isPeerLocal && isLoopback(address));
     }
 
@@ -72,7 +73,12 @@ final class AdminCaller {
         return caller;
     }
 
-    /** Adds the {@code ip} identity, which every client has. */
+    /** Adds verified identities. */
+AdminCaller with(List<Id> verified) { identities.addAll(verified); return this; }
+
+boolean isAnonymous() { return identities.isEmpty(); }
+
+/** Adds the {@code ip} identity, which every client has. */
     AdminCaller withAddress() {
         authenticate(IP, null);
         return this;

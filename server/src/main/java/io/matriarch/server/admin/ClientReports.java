@@ -1,5 +1,8 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.server.link.PeerCertificate;
+import java.security.cert.X509Certificate;
+
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.WatchList;
@@ -25,7 +28,9 @@ final class ClientReports {
         /** Compat: only the first fields, for the stats command. */
         BRIEF,
         WITHOUT_SESSION_ID,
-        FULL
+        FULL,
+/** For administrators: the client port reveals no identity of another client. */
+WITH_CERTIFICATE
     }
 
     private ClientReports() {}
@@ -171,7 +176,7 @@ final class ClientReports {
         fields.put("packets_received", core == null ? line.received() : core.received());
         fields.put("packets_sent", core == null ? line.sent() : core.sent());
         if (detail != ConnectionDetail.BRIEF && core != null) {
-            if (detail == ConnectionDetail.FULL) {
+            if (detail != ConnectionDetail.WITHOUT_SESSION_ID) {
                 fields.put("session_id", core.sessionId());
             }
             fields.put("last_operation", line.lastOperation());
@@ -185,6 +190,11 @@ final class ClientReports {
             fields.put("avg_latency", (long) core.avgLatencyMillis());
             fields.put("max_latency", (long) core.maxLatencyMillis());
         }
+X509Certificate certificate = line.certificate();
+if (detail == ConnectionDetail.WITH_CERTIFICATE && certificate != null) {
+fields.put("certificate_subject", PeerCertificate.identity(certificate));
+fields.put("certificate_sha256", PeerCertificate.fingerprint(certificate));
+}
         return fields;
     }
 }

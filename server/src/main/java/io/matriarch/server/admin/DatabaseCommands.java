@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The snapshot and restore commands. The caller needs all permissions on the root znode, and authenticates with {@code Authorization:
- * digest user:password} or {@code Authorization: ip}. Deviation: {@link AdminCaller} also denies what the client port would deny.
+ * digest user:password} or {@code Authorization: ip}. Deviation: a client certificate is enough, and {@link AdminCaller} also
+ * denies what the client port would deny.
  *
  * <p>Compat: the status codes, which are all that scripts check. Deviation: the error field describes the problem, where ZooKeeper's is
  * null.
@@ -85,10 +86,10 @@ final class DatabaseCommands {
         if (!Command.isServing(now)) {
             return error(200, name, Command.NOT_SERVING);
         }
-        if (proof == null) {
+        if (proof == null && caller.isAnonymous()) {
             return error(401, name, "Auth info is missing for the command");
         }
-        if (!caller.authenticate(proof)) {
+        if (proof != null && !caller.authenticate(proof)) {
             return error(401, name, "Not authenticated");
         }
         DataTree tree = now.inspection().tree();

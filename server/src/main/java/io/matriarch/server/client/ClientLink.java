@@ -1,5 +1,8 @@
 package io.matriarch.server.client;
 
+import io.matriarch.server.link.PeerCertificate;
+import java.security.cert.X509Certificate;
+
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
@@ -570,6 +573,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         ClientStats.Link core = id == null ? null : known.get(id);
         String address = String.valueOf(conduit.remoteAddress());
         boolean isSecure = conduit instanceof ChannelConduit netty && ClientTls.isSpokenOn(netty.channel());
-        return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure);
+        // Before the first frame, a handshake on another thread may hold the lock of the TLS engine.
+X509Certificate certificate = id != null && conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
+return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure, certificate);
     }
 }

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import java.util.Collections;
+
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
 import java.util.List;
@@ -27,17 +29,24 @@ public final class CertificateKeys {
     public static final Key<Boolean> MEMBERS_ONLY = SERVERS.bool("matriarch.quorum.membersOnly", false)
             .protectiveIf(true)
             .doc("If true, a certificate [may join](security.md#who-may-join) only if it names a member's host"
-                    + " or has an allowed subject.")
+                    + " or has a listed subject.")
             .explain(
-                    "only members and allowed subjects may join", "servers that are not members may join as observers");
+                    "only members and backup subjects may join", "servers that are not members may join as observers");
     static final Key<String> ALLOWED_SUBJECTS = SERVERS.text("matriarch.quorum.allowedSubjects", "")
-            .doc("With `membersOnly`, certificates with these subjects may also join, for example for backups."
+            .doc("With `membersOnly`, certificates with these subjects count as members."
                     + " Separate them with semicolons.")
-            .explain("with matriarch.quorum.membersOnly, certificates with these subjects may also join");
+            .explain("with matriarch.quorum.membersOnly, certificates with these subjects count as members");
+static final Key<String> BACKUP_SUBJECTS = SERVERS.text("matriarch.quorum.backupSubjects", "")
+.doc("With `membersOnly`, certificates with these subjects may copy all data from any host, but cannot vote or write."
++ " Separate them with semicolons.")
+.explain("with matriarch.quorum.membersOnly, certificates with these subjects may only copy the data");
 
     private CertificateKeys() {}
 
-    /** Returns the subjects that may join without being members. */
+    /** Returns the subjects that may only copy the data. */
+public static List<X500Principal> backupSubjects(ServerConfig config) { return parse(config.get(BACKUP_SUBJECTS)); }
+
+/** Returns the subjects of members whose certificates do not name the host of their server line. */
     public static List<X500Principal> allowedSubjects(ServerConfig config) {
         return parse(config.get(ALLOWED_SUBJECTS));
     }
@@ -51,12 +60,9 @@ public final class CertificateKeys {
 
     /** Rejects settings with which a connection could avoid the authorization. {@code tls} is null if TLS is off or invalid. */
     static void checkAuthorization(Settings settings, @Nullable QuorumTls tls) {
-        try {
-            parse(settings.get(ALLOWED_SUBJECTS));
-        } catch (IllegalArgumentException e) {
-            settings.add(
-                    ALLOWED_SUBJECTS, "must list subjects separated by semicolons, such as CN=backup,O=Example;CN=ops");
-        }
+        if (!Collections.disjoint(checked(settings, ALLOWED_SUBJECTS), checked(settings, BACKUP_SUBJECTS))) {
+settings.add(BACKUP_SUBJECTS, "shares a subject with matriarch.quorum.allowedSubjects; list members there and backups here");
+}
         boolean isOptional = !settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED)
                 || (tls != null && (tls.isUnified() || tls.clientAuth() != QuorumTls.ClientAuth.NEED));
         if (settings.get(MEMBERS_ONLY) && isOptional) {
@@ -65,4 +71,17 @@ public final class CertificateKeys {
                     "needs a certificate on every connection: set sslQuorum=true, portUnification=false and ssl.quorum.clientAuth=need");
         }
     }
+
+private static List<X500Principal> checked(Settings settings, Key<String> key) {
+try {
+List<X500Principal> subjects = parse(settings.get(key));
+if (!subjects.isEmpty() && !settings.get(MEMBERS_ONLY)) {
+settings.warn(key, "has no effect, and any trusted certificate can join; set matriarch.quorum.membersOnly=true");
+}
+return subjects;
+} catch (IllegalArgumentException e) {
+settings.add(key, "must list subjects separated by semicolons, such as CN=backup,O=Example;CN=ops");
+return List.of();
+}
+}
 }

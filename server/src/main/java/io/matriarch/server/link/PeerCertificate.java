@@ -1,5 +1,9 @@
 package io.matriarch.server.link;
 
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.stream.Stream;
+
 import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -14,7 +18,7 @@ import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the verified certificate of a connection, and derives the identity of its holder. */
+/** Reads the certificate of a connection, and derives the identity of its holder. */
 @Internal
 public final class PeerCertificate {
     /** The kinds of alternative names, by their tags in RFC 5280. */
@@ -25,15 +29,23 @@ public final class PeerCertificate {
 
     /** Returns null if the other side presented no certificate. */
     public static @Nullable X509Certificate of(Channel channel) {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        try {
-            return tls == null
-                    ? null
-                    : (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-        } catch (SSLPeerUnverifiedException e) {
-            return null;
-        }
-    }
+        List<X509Certificate> chain = chainOf(channel);
+return chain.isEmpty() ? null : chain.get(0);
+}
+
+/** Returns the certificates that the other side presented, its own first. */
+public static List<X509Certificate> chainOf(Channel channel) {
+SslHandler tls = channel.pipeline().get(SslHandler.class);
+try {
+return tls == null ? List.of() : Stream.of(tls.engine().getSession().getPeerCertificates()).map(X509Certificate.class::cast).toList();
+} catch (SSLPeerUnverifiedException e) { return List.of(); }
+}
+
+/** Returns the SHA-256 hash of the DER encoding, in lowercase hexadecimal. */
+public static String fingerprint(X509Certificate certificate) {
+try { return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded())); }
+catch (GeneralSecurityException e) { throw new IllegalStateException("cannot hash the certificate " + identity(certificate), e); }
+}
 
     /**
      * Returns the subject in RFC 2253 format. Deviation: in ZooKeeper, all certificates without a subject are one user. Here their

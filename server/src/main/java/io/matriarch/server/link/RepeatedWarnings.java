@@ -1,5 +1,8 @@
 package io.matriarch.server.link;
 
+import io.matriarch.server.internal.Internal;
+import java.util.function.Function;
+
 import io.matriarch.core.port.TraceEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -71,7 +74,17 @@ public final class RepeatedWarnings {
         return new RepeatedWarnings(events, nanos, TraceEvent.Topic.SESSION, CLIENT_TEXTS, CLIENT_LINES_PER_MINUTE);
     }
 
-    /** Logs {@code text}, subject to the rate limit. */
+    /** Creates a limiter for messages about learners. */
+@Internal
+public static RepeatedWarnings ofLearners(EventQueue events) {
+return new RepeatedWarnings(events, System::nanoTime, TraceEvent.Topic.ZAB, MAX_TEXTS, Integer.MAX_VALUE);
+}
+
+/** Logs {@code text} and {@code detail} at the level INFO. Messages that differ only in the detail are repetitions. */
+@Internal
+public void notice(String text, String detail) { log(text, 1, suffix -> new TraceEvent.Notice(topic, text + detail + suffix)); }
+
+/** Logs {@code text}, subject to the rate limit. */
     public void warn(String text) {
         warn(text, 1);
     }
@@ -82,6 +95,10 @@ public final class RepeatedWarnings {
     }
 
     private void warn(String text, int least) {
+log(text, least, suffix -> new TraceEvent.Warning(topic, text + suffix));
+}
+
+private void log(String text, int least, Function<String, TraceEvent> withSuffix) {
         long now = nanos.getAsLong();
         Repetitions repetition = repetitions.computeIfAbsent(text, added -> new Repetitions());
         if (repetitions.size() > maxTexts) {
@@ -91,11 +108,11 @@ public final class RepeatedWarnings {
         if (repetition.count == least || (repetition.count > least && now - repetition.dueNanos >= 0)) {
             repetition.dueNanos = now + TimeUnit.SECONDS.toNanos(repetition.pauseSeconds);
             repetition.pauseSeconds = Math.min(2 * repetition.pauseSeconds, LAST_PAUSE_SECONDS);
-            trace(text + (repetition.count == 1 ? "" : " (" + repetition.count + " times)"), now);
+            trace(withSuffix, repetition.count == 1 ? "" : " (" + repetition.count + " times)", now);
         }
     }
 
-    private void trace(String line, long now) {
+    private void trace(Function<String, TraceEvent> withSuffix, String count, long now) {
         if (now - minuteNanos >= MINUTE_NANOS) {
             minuteNanos = now;
             linesInMinute = 0;
@@ -106,6 +123,6 @@ public final class RepeatedWarnings {
         }
         String others = leftOut == 0 ? "" : "; " + leftOut + " similar warnings were suppressed";
         leftOut = 0;
-        events.trace(new TraceEvent.Warning(topic, line + others));
+        events.trace(withSuffix.apply(count + others));
     }
 }

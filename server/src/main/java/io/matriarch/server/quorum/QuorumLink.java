@@ -1,5 +1,8 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.server.tls.PeerAuthorization;
+
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -53,6 +56,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private final Consumer<Outbox> touched;
     private final PeerBacklogs backlogs;
     private final AddressBook book;
+private final RepeatedWarnings log;
     private final ReceiveBuffer received = new ReceiveBuffer();
 
     private @Nullable ServerId learner;
@@ -67,6 +71,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private long arrivingNanos;
     private boolean isClosed;
     private boolean isHeld;
+private boolean isBackup;
     private @Nullable Runnable giveUp;
 
     /** The origin of the connection. */
@@ -86,7 +91,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             LinkTable links,
             Consumer<Outbox> touched,
             PeerBacklogs backlogs,
-            AddressBook book) {
+            AddressBook book, RepeatedWarnings log) {
+this.log = log;
         this.book = book;
         this.id = id;
         this.origin = origin;
@@ -250,6 +256,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
             return;
         }
         channel = begun;
+isBackup = PeerAuthorization.isBackup(begun);
         outbox = new Outbox(begun, touched);
         backlogs.add(this);
         begun.closeFuture().addListener(closed -> release());
@@ -331,7 +338,8 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
                 learner = idOf(packet);
                 logIfNotMember();
             }
-            events.add(new Event.PacketReceived(id, packet));
+            if (isBackup && !admitFromBackup(packet)) { return; }
+events.add(new Event.PacketReceived(id, packet));
             if (origin == Origin.DIALLED && packet.type() == PacketType.SNAP) {
                 snapshot = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, lengthLimit);
             }
@@ -340,19 +348,28 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     /** Such a learner receives all data, so an audit needs to know who it was. */
     private void logIfNotMember() {
-        if (learner != null && channel != null && book.member(learner) == null) {
-            X509Certificate certificate = PeerCertificate.of(channel);
-            events.trace(new TraceEvent.Notice(
-                    TraceEvent.Topic.ZAB,
-                    "a learner that is not a member, such as a backup, connected from " + address() + " with ID "
-                            + learner + " and "
-                            + (certificate == null
-                                    ? "no certificate"
-                                    : "the certificate " + PeerCertificate.identity(certificate))));
-        }
-    }
+        if (learner != null && book.member(learner) == null) {
+log.notice("a learner that is not a member, such as a backup, connected from " + hostAndCertificate(), " and ID " + learner);
+}
+}
 
-    /** For the log only; the core rejects a malformed greeting. */
+/** Checks the ID with every packet, because a reconfiguration can give it to a member. */
+private boolean admitFromBackup(QuorumPacket packet) {
+String objection = BackupPackets.objection(packet, learner != null && book.member(learner) != null);
+if (objection != null) {
+log.warn("disconnected a backup at " + hostAndCertificate() + ": it tried to " + objection + ", but matriarch.quorum.backupSubjects allows only copying data");
+fail("a backup may not " + objection);
+}
+return objection == null;
+}
+
+/** Omits the port, so that the log recognizes repetitions. */
+private String hostAndCertificate() {
+X509Certificate certificate = channel == null ? null : PeerCertificate.of(channel);
+return address().replaceFirst(":\\d+$", "") + " with " + (certificate == null ? "no certificate" : "the certificate " + PeerCertificate.identity(certificate));
+}
+
+    /** Returns null for a malformed greeting, which the core rejects. */
     private static @Nullable ServerId idOf(QuorumPacket greeting) {
         Bytes data = greeting.data();
         return data == null || data.length() < Long.BYTES ? null : new ServerId(new JuteReader(data).readLong());

@@ -1,5 +1,7 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.server.link.RepeatedWarnings;
+
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -56,6 +58,7 @@ public final class QuorumPort {
     private final boolean isOnAll;
     private final PeerGates gates;
     private final PeerBacklogs backlogs;
+private final RepeatedWarnings log;
     private int accepted;
 
     /**
@@ -89,6 +92,7 @@ public final class QuorumPort {
             Limits limits,
             long backlogBytes) {
         this.gates = gates;
+this.log = RepeatedWarnings.ofLearners(events);
         this.events = events;
         this.links = links;
         this.touched = touched;
@@ -293,6 +297,6 @@ public final class QuorumPort {
     }
 
     private QuorumLink link(LinkId id, QuorumLink.Origin origin) {
-        return new QuorumLink(id, origin, lengthLimit, events, links, touched, backlogs, book);
+        return new QuorumLink(id, origin, lengthLimit, events, links, touched, backlogs, book, log);
     }
 }

@@ -1,8 +1,15 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.Internal;
+import io.netty.handler.ssl.SslContext;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 import io.matriarch.server.link.Gate;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
 
 /**
  * TLS on the admin port, with the same keys as TLS between servers (SURFACE-9). Its clients are users and tools, not servers, so host names
@@ -11,6 +18,11 @@ import io.netty.channel.Channel;
 public final class OperatorTls implements Gate {
     private final TlsContext context;
     private final Runnable inClearText;
+private final @Nullable CallerCertificates callers;
+private volatile @Nullable Combined combined;
+
+/** A context for one version of each store. A reload replaces it, so that no session of a removed CA can be resumed. */
+private record Combined(TlsMaterial own, TlsMaterial clients, SslContext server) {}
 
     /**
      * Creates the gate.
@@ -18,7 +30,14 @@ public final class OperatorTls implements Gate {
      * @param inClearText called for each plaintext connection, if plaintext is allowed
      */
     public OperatorTls(TlsContext context, Runnable inClearText) {
-        this.context = context;
+        this(context, inClearText, null);
+}
+
+/** Creates a gate that also requests the certificates of clients, unless {@code callers} is null. */
+@Internal
+public OperatorTls(TlsContext context, Runnable inClearText, @Nullable CallerCertificates callers) {
+this.callers = callers;
+this.context = context;
         this.inClearText = inClearText;
     }
 
@@ -41,8 +60,22 @@ public final class OperatorTls implements Gate {
 
     /** Adds the TLS handler. Later handlers receive no data until the handshake completes. */
     private void beginTls(Channel channel) {
-        channel.pipeline().addLast(context.server().newHandler(channel.alloc()));
-    }
+        channel.pipeline().addLast(server().newHandler(channel.alloc()));
+}
+
+private SslContext server() {
+boolean isRequired = context.config().clientAuth() == QuorumTls.ClientAuth.NEED;
+if (callers == null || (isRequired && !callers.admitsClients())) { return context.server(); }
+TlsMaterial own = context.material();
+TlsMaterial clients = callers.material();
+Combined known = combined;
+if (known == null || !known.own().equals(own) || !known.clients().equals(clients)) {
+OperatorTrustManager trust = new OperatorTrustManager(isRequired ? List.of(own, clients) : List.of(clients), isRequired);
+known = new Combined(own, clients, own.serverTrusting(context.config(), trust, isRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL));
+combined = known;
+}
+return known.server();
+}
 
     @Override
     public void dialled(Channel channel, HostPort address, Passage passage) {

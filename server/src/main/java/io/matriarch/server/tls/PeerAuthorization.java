@@ -11,6 +11,7 @@ import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
@@ -22,14 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class PeerAuthorization implements Gate {
-    private final PeerTls tls;
+    private static final AttributeKey<Boolean> BACKUP = AttributeKey.valueOf(PeerAuthorization.class, "backup");
+
+private final PeerTls tls;
     private final List<X500Principal> allowed;
+private final List<X500Principal> backups;
     private final AddressBook book;
     private final RepeatedWarnings warnings;
 
-    private PeerAuthorization(PeerTls tls, List<X500Principal> allowed, AddressBook book, RepeatedWarnings warnings) {
+    private PeerAuthorization(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
         this.tls = tls;
-        this.allowed = allowed;
+        this.allowed = CertificateKeys.allowedSubjects(config);
+this.backups = CertificateKeys.backupSubjects(config);
         this.book = book;
         this.warnings = warnings;
     }
@@ -37,7 +42,7 @@ public final class PeerAuthorization implements Gate {
     /** Returns {@code tls}, followed by the authorization if that is enabled. */
     public static Gate after(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
         return config.get(CertificateKeys.MEMBERS_ONLY)
-                ? new PeerAuthorization(tls, CertificateKeys.allowedSubjects(config), book, warnings)
+                ? new PeerAuthorization(tls, config, book, warnings)
                 : tls;
     }
 
@@ -53,32 +58,39 @@ public final class PeerAuthorization implements Gate {
                 ? List.of(
                         "any certificate that ssl.quorum.trustStore trusts can join as an observer and copy all data, regardless of ACLs;"
                                 + " set matriarch.quorum.membersOnly=true on all servers,"
-                                + " and list the subjects of backups in matriarch.quorum.allowedSubjects")
+                                + " and list the subjects of backups in matriarch.quorum.backupSubjects")
                 : List.of();
     }
 
-    @Override
-    public void accepted(Channel channel, Passage passage) {
-        tls.accepted(channel, authorizing(channel, passage));
-    }
+    /** Whether the connection was admitted only to copy data. Its protocol handler must enforce that. */
+public static boolean isBackup(Channel channel) { return channel.hasAttr(BACKUP); }
 
-    @Override
-    public void acceptedToStay(Channel channel, Passage passage) {
-        tls.acceptedToStay(channel, authorizing(channel, passage));
-    }
+/** Guards the election port, which backups may not use. */
+@Override
+public void accepted(Channel channel, Passage passage) { tls.accepted(channel, authorizing(channel, passage, this::whyNotMember)); }
 
-    /** Host name verification covers the server at the other end. */
-    @Override
-    public void dialled(Channel channel, HostPort address, Passage passage) {
-        tls.dialled(channel, address, passage);
-    }
+/** Guards the ports for learners. */
+@Override
+public void acceptedToStay(Channel channel, Passage passage) {
+tls.acceptedToStay(channel, authorizing(channel, passage, certificate -> admitLearner(channel, certificate)), this::hasBackupSubject);
+}
 
-    private Passage authorizing(Channel channel, Passage passage) {
+/** Host name verification covers the server at the other end, unless it has a backup's certificate. */
+@Override
+public void dialled(Channel channel, HostPort address, Passage passage) { tls.dialled(channel, address, authorizing(channel, passage, this::whyNotServer)); }
+
+private interface Rule {
+/** Returns why the certificate is rejected, or null. */
+@Nullable String objection(X509Certificate certificate);
+}
+
+private Passage authorizing(Channel channel, Passage passage, Rule rule) {
         return new Passage() {
             @Override
             @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
             public void ready() {
-                String objection = objection(PeerCertificate.of(channel));
+                X509Certificate certificate = PeerCertificate.of(channel);
+String objection = certificate == null ? "it presented no certificate" : rule.objection(certificate);
                 if (objection == null) {
                     passage.ready();
                     return;
@@ -96,16 +108,26 @@ public final class PeerAuthorization implements Gate {
         };
     }
 
-    private @Nullable String objection(@Nullable X509Certificate certificate) {
-        if (certificate == null) {
-            return "it presented no certificate";
-        }
+    private boolean hasBackupSubject(X509Certificate certificate) { return backups.contains(new X500Principal(PeerCertificate.identity(certificate))); }
+
+private @Nullable String admitLearner(Channel channel, X509Certificate certificate) {
+if (!hasBackupSubject(certificate)) { return whyNotMember(certificate); }
+channel.attr(BACKUP).set(true);
+return null;
+}
+
+private @Nullable String whyNotServer(X509Certificate certificate) {
+return hasBackupSubject(certificate) ? "its certificate " + PeerCertificate.identity(certificate) + " is in matriarch.quorum.backupSubjects, so it may only copy data; give a server its own certificate" : null;
+}
+
+private @Nullable String whyNotMember(X509Certificate certificate) {
+if (hasBackupSubject(certificate)) { return whyNotServer(certificate); }
         CertificateNames names = CertificateNames.of(certificate);
         String subject = PeerCertificate.identity(certificate);
         return book.hosts().stream().anyMatch(names::include) || allowed.contains(new X500Principal(subject))
                 ? null
                 : "its certificate " + subject + " is for " + names
-                        + ", which is not the host of a server line; if it should have all data,"
-                        + " add it as a member, or add its subject to matriarch.quorum.allowedSubjects";
+                        + ", which is not the host of a server line; add a server to the configuration or to"
++ " matriarch.quorum.allowedSubjects, and a backup to matriarch.quorum.backupSubjects";
     }
 }

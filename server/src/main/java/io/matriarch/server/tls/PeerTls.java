@@ -1,5 +1,8 @@
 package io.matriarch.server.tls;
 
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
@@ -47,22 +50,27 @@ public final class PeerTls implements Gate {
      */
     @Override
     public void accepted(Channel channel, Passage passage) {
-        accepted(channel, ImmediateExecutor.INSTANCE, passage);
+        accepted(channel, ImmediateExecutor.INSTANCE, passage, shown -> false);
     }
 
     @Override
     public void acceptedToStay(Channel channel, Passage passage) {
-        accepted(channel, handshakes.threads(), passage);
-    }
+        acceptedToStay(channel, passage, shown -> false);
+}
 
-    private void accepted(Channel channel, Executor steps, Passage passage) {
+/** Skips host name verification for a trusted certificate that {@code needsNoHost}. */
+void acceptedToStay(Channel channel, Passage passage, Predicate<X509Certificate> needsNoHost) {
+accepted(channel, handshakes.threads(), passage, needsNoHost);
+}
+
+    private void accepted(Channel channel, Executor steps, Passage passage, Predicate<X509Certificate> needsNoHost) {
         RemoteEndpoint caller = new RemoteEndpoint(
                 "a server at " + Handshakes.hostOf(channel),
                 true,
                 config.isUnified()
                         ? "keep portUnification enabled until that server has sslQuorum=true"
                         : "set sslQuorum=true on that server, and portUnification=true on this server until then",
-                shown -> names.verifyIncoming(shown, (InetSocketAddress) channel.remoteAddress()));
+                shown -> needsNoHost.test(shown) ? null : names.verifyIncoming(shown, (InetSocketAddress) channel.remoteAddress()));
         handshakes.accept(channel, config.isUnified(), steps, caller, passage);
     }
 

@@ -1,5 +1,9 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.server.link.PeerCertificate;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
@@ -42,7 +46,7 @@ public final class TlsContext {
     /** When {@link #lastSeen} was last rejected, or null. */
     private @Nullable Instant rejectedAt;
 
-    private record Tested(TlsMaterial material, Map<Problem, String> problems, CertificateExpiry expiry) {}
+    private record Tested(TlsMaterial material, Map<Problem, String> problems, CertificateExpiry expiry, List<String> trustedFingerprints) {}
 
     /**
      * Loads the keys and certificates.
@@ -78,7 +82,19 @@ public final class TlsContext {
         return config;
     }
 
-    SslContext server() {
+    TlsMaterial material() { return current.material(); }
+
+/** Returns the fingerprints of the certificates in use: {@code own} and the list {@code trusted}. */
+@Internal
+public Map<String, Object> fingerprints() {
+TlsMaterial material = material();
+Map<String, Object> fields = new LinkedHashMap<>();
+fields.put("own", PeerCertificate.fingerprint(material.presentedChains(Instant.now()).get(0).get(0)));
+fields.put("trusted", current.trustedFingerprints());
+return fields;
+}
+
+SslContext server() {
         return current.material().server();
     }
 
@@ -182,7 +198,8 @@ public final class TlsContext {
         return new Tested(
                 material,
                 TlsSelfTest.run(config, material, connectsToPeers),
-                new CertificateExpiry(material, usesTrustStore, now));
+                new CertificateExpiry(material, usesTrustStore, now),
+material.trusted().stream().sorted(Comparator.comparing(X509Certificate::getNotBefore).reversed()).limit(CertificateExpiry.MAX_TRUSTED).map(PeerCertificate::fingerprint).sorted().toList());
     }
 
     /** Rejects unusable keys. While the keys in use still work, also rejects keys with a problem that those do not have. */

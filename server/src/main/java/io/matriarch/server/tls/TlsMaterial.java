@@ -34,7 +34,7 @@ record TlsMaterial(
         Source source,
         KeyStore keyStore,
         Map<String, List<X509Certificate>> chains,
-        List<X509Certificate> trusted,
+        KeyManagerFactory keys, X509ExtendedTrustManager trust, List<X509Certificate> trusted,
         SslContext server,
         SslContext client,
         @Nullable RevocationCheck revocation) {
@@ -83,7 +83,7 @@ record TlsMaterial(
                     ? null
                     : new RevocationCheck(trustStore, config.revocation(), config.use());
             return new TlsMaterial(
-                    source, keyStore, chains, List.of(trust.getAcceptedIssuers()), server, client, revocation);
+                    source, keyStore, chains, keys, trust, List.of(trust.getAcceptedIssuers()), server, client, revocation);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
         }
@@ -103,7 +103,13 @@ record TlsMaterial(
         return chains.values().stream().anyMatch(chain -> CertificateChains.isValid(chain.get(0), now));
     }
 
-    private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
+    /** Returns a server context with these keys, another trust manager, and its own session cache. */
+SslContext serverTrusting(QuorumTls config, TrustManager other, ClientAuth clientAuth) {
+try { return common(SslContextBuilder.forServer(keys), config, other).clientAuth(clientAuth).build(); }
+catch (IOException e) { throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e); }
+}
+
+private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
         SslContextBuilder common =
                 builder.sslProvider(SslProvider.JDK).trustManager(trust).protocols(config.protocols());
         return config.cipherSuites().isEmpty() ? common : common.ciphers(config.cipherSuites());

@@ -40,14 +40,14 @@ final class FourLetterWordSource implements ClientPort.Answers {
             PendingTransfers transfers,
             @Nullable ElectionJournal journal,
             ServerMetrics metrics,
-            ServerWarnings warnings,
+            ServerWarnings warnings, TlsKeys keys,
             Executor eventLoop) {
         this.core = core;
         this.fsyncs = fsyncs;
         this.proposalSizes = metrics.disk().proposals();
         this.transfers = transfers;
         this.journal = journal;
-        this.peerCommand = new PeerCommand(config, fsyncs, warnings);
+        this.peerCommand = new PeerCommand(config, fsyncs, warnings, keys);
         this.collector = new MetricsCollector(
                 config.metrics(), metrics.registry(), eventLoop, this::statusSnapshot, core::inspection);
     }

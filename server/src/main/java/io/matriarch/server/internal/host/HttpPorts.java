@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.server.tls.CallerCertificates;
+
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.config.AdminSettings;
@@ -45,35 +47,32 @@ public final class HttpPorts {
     private final AtomicLong inClearText = new AtomicLong();
     private volatile @Nullable MeasuredServer measured;
 
-    private HttpPorts(ServerConfig config, @Nullable HttpServer http, @Nullable TlsContext keys) {
+    private HttpPorts(ServerConfig config, @Nullable HttpServer http, TlsKeys keys) {
+CallerCertificates callers = CallerCertificates.of(config, keys.clients());
         this.config = config;
         this.http = http;
-        this.admin = new AdminPort(config.admin());
+        this.admin = new AdminPort(config.admin(), callers);
         this.adminPort = http == null || !config.admin().isEnabled()
                 ? CompletableFuture.completedFuture(-1)
-                : openAdminPort(http, keys);
+                : openAdminPort(http, keys.admin(), callers);
         if (http != null && config.metrics().isPrometheus()) {
             openMetricsPort(http, config.metrics());
         }
     }
 
-    /**
-     * Opens the ports that {@code config} enables.
-     *
-     * @param keys the keys of the admin port; null if it uses plaintext or its stores are invalid
-     */
-    public static HttpPorts open(ServerConfig config, @Nullable TlsContext keys) {
+    /** Opens the ports that {@code config} enables. */
+public static HttpPorts open(ServerConfig config, TlsKeys keys) {
         boolean isNeeded = config.admin().isEnabled() || config.metrics().isPrometheus();
         return new HttpPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null, keys);
     }
 
-    private CompletableFuture<Integer> openAdminPort(HttpServer opening, @Nullable TlsContext keys) {
+    private CompletableFuture<Integer> openAdminPort(HttpServer opening, @Nullable TlsContext keys, @Nullable CallerCertificates callers) {
         AdminSettings settings = config.admin();
         if (settings.tls() != null && keys == null) {
             // The port must not fall back to plaintext. TlsMonitor reports the cause.
             return CompletableFuture.completedFuture(-1);
         }
-        Gate gate = keys == null ? Gate.OPEN : new OperatorTls(keys, inClearText::incrementAndGet);
+        Gate gate = keys == null ? Gate.OPEN : new OperatorTls(keys, inClearText::incrementAndGet, callers);
         HttpPort port = new HttpPort("admin port", settings.host(), settings.port(), settings.idleMillis(), gate);
         return opening.listen(port, admin).handle((bound, failure) -> {
             if (failure != null) {

@@ -28,9 +28,11 @@ final class PeerCommand {
     private final ServerConfig config;
     private final FsyncLatencies fsyncs;
     private final ServerWarnings warnings;
+private final TlsKeys keys;
     private final long startedMillis = System.currentTimeMillis();
 
-    PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings) {
+    PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings, TlsKeys keys) {
+this.keys = keys;
         this.config = config;
         this.fsyncs = fsyncs;
         this.warnings = warnings;
@@ -93,7 +95,8 @@ final class PeerCommand {
         more.putAll(treeSizes(core));
         more.put("warnings", warnings.active());
         more.put("advisories", PeerAuthorization.advisories(config));
-        more.put("overload", overload(core));
+        more.put("certificates", keys.fingerprints());
+more.put("overload", overload(core));
         more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }

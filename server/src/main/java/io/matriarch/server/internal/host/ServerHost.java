@@ -144,7 +144,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 event -> post(() -> stored(event)));
         this.journal = config.isStandalone() ? null : electionJournal(traces);
         FourLetterWordSource answers = new FourLetterWordSource(
-                config, coreLoop, storage.fsyncLatencies(), transfers, journal, metrics, warnings, this::post);
+                config, coreLoop, storage.fsyncLatencies(), transfers, journal, metrics, warnings, keys, this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
         this.book = new AddressBook(config.self(), config.members());
         if (pending != null) {

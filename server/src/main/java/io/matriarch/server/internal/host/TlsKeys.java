@@ -1,5 +1,8 @@
 package io.matriarch.server.internal.host;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -88,4 +91,11 @@ public record TlsKeys(
         }
         return ports;
     }
+
+/** Returns the fingerprints of the certificates in use, by the label of their port. */
+Map<String, Object> fingerprints() {
+Map<String, Object> byPort = new LinkedHashMap<>();
+ports().forEach(port -> byPort.put(port.label(), port.context().fingerprints()));
+return byPort;
+}
 }

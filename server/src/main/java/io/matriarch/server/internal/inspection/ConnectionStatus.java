@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.inspection;
 
+import java.security.cert.X509Certificate;
+
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.wire.client.OpCode;
 import java.util.concurrent.TimeUnit;
@@ -13,9 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param sent the number of frames sent
  * @param core the core's statistics for the connection, or null before its first frame
  * @param isSecure whether the connection uses TLS
+ * @param certificate the client's certificate, or null if it presented none
  */
 public record ConnectionStatus(
-        String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure) {
+        String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure, @Nullable X509Certificate certificate) {
+
+/** Describes a connection without a client certificate. */
+public ConnectionStatus(String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure) {
+this(address, isOwn, received, sent, core, isSecure, null);
+}
+
     /** Formats the line for {@code stat}. */
     public String shortText() {
         return head(received, sent) + ")\n";
