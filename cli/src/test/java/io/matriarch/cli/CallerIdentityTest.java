@@ -1,5 +1,7 @@
 package io.matriarch.cli;
 
+import io.matriarch.admin.discovery.LeaderTransfer;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.discovery.ReadingSession;
@@ -157,6 +159,21 @@ assertThat(log).filteredOn(line -> line.contains("such as a backup")).hasSizeBet
 @Test
 void aListOfSubjectsWithoutEffectCausesAWarning() throws Exception {
 assertThat(config("matriarch.quorum.membersOnly=false").warnings()).anyMatch(warning -> warning.contains("backupSubjects") && warning.contains("no effect"));
+}
+
+/** The only voter already leads, so that response shows that the request was authorized. */
+@Test
+void onlyAnAdministratorsTokenAuthorizesATransfer() throws Exception {
+start("DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
+
+assertThat(LeaderTransfer.requestAsAdministrator(network(admin), address(), 1)).contains("already the leader");
+assertThat(LeaderTransfer.requestAsAdministrator(network(shop, Credentials.of("digest", "super:test")), address(), 1)).contains("already the leader");
+assertThat(LeaderTransfer.requestAsAdministrator(network(shop), address(), 1)).contains("only an administrator");
+try (ReadingSession session = ReadingSession.open(address(), network(admin))) {
+String page = http(admin, "GET /commands/connections");
+long id = new JsonMapper().readTree(page.substring(page.indexOf('{'))).findValue("session_id").asLong();
+assertThat(FourLetterWord.send(network(shop), session.server(), "lead 1 %x:%032d\n".formatted(id, 0))).contains("not the token");
+}
 }
 
 private static QuorumPacket greeting(int type, long id, long epoch) {

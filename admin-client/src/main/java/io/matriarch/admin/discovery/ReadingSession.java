@@ -92,7 +92,7 @@ public final class ReadingSession implements Closeable {
         }
     }
 
-    private void authenticate(Credentials credentials) throws IOException, CannotVerifyException {
+    void authenticate(Credentials credentials) throws IOException, CannotVerifyException {
         Request.Auth auth = new Request.Auth(0, credentials.scheme(), credentials.secret());
         write(new ClientRequest(Reply.XID_AUTH, auth.opcode(), auth.encode()).encode());
         out.flush();

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends commands to the admin port of one server. */
 public final class AdminClient {
-    private static final int MAX_REPLY_BYTES = 1 << 20;
+    /** Explains which credentials the admin port accepts. */
+static final String IDENTITIES = "A client certificate counts only over HTTPS. A SASL login does not count: set"
++ " DigestAuthenticationProvider.superDigest on the servers, and matriarch.auth=digest:FILE in the context";
+
+private static final int MAX_REPLY_BYTES = 1 << 20;
 
     /**
      * A leader responds at most five minutes after it began to install a snapshot, which it must first load and write. That includes the
@@ -163,7 +167,7 @@ public final class AdminClient {
                 + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
                     case 401, 403 ->
-                        "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions.";
+                        "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. " + IDENTITIES + ".";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
                         "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later, or add --ignore-rate-limit, which a leader of the first release does not support.";

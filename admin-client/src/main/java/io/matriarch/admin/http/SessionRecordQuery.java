@@ -63,7 +63,7 @@ public final class SessionRecordQuery {
         JsonNode page = reply.fields();
         if (status == 401 || status == 403) {
             throw new IOException("not authorized (HTTP " + status
-                    + "). Pass an administrator's credentials with --auth digest:FILE");
+                    + "). Pass an administrator's credentials with --auth digest:FILE. " + AdminClient.IDENTITIES);
         } else if (page.hasNonNull("error")) {
             String error = page.path("error").asText();
             throw new IOException(error.startsWith("Unknown command") ? "this server keeps no session record" : error);

@@ -1,5 +1,8 @@
 package io.matriarch.cli.ensemble;
 
+import io.matriarch.admin.discovery.LeaderTransfer;
+import java.util.Objects;
+
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
@@ -152,8 +155,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         @Override
         public String handOver(ServerReport leader, ServerReport next) {
             try {
-                return FourLetterWord.send(network, leader.address(), "lead " + next.sid() + "\n")
-                        .strip();
+                return LeaderTransfer.request(network, leader.address(), Objects.requireNonNull(next.sid()));
             } catch (IOException e) {
                 return "the request failed; the leader will transfer leadership when it shuts down";
             }

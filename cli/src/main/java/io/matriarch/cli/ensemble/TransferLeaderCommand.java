@@ -1,5 +1,7 @@
 package io.matriarch.cli.ensemble;
 
+import io.matriarch.admin.discovery.LeaderTransfer;
+
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
@@ -26,8 +28,8 @@ import picocli.CommandLine.Spec;
             "The leader stops accepting writes and waits until all pending writes are committed and logged on the"
                     + " target. The other servers then follow the target without an election. Clients keep their"
                     + " connections, and the new leader processes the requests that arrive during the transfer.%n",
-            "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, or"
-                    + " from any host if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
+            "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, from"
++ " an administrator, or from anyone if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
                     + " the request or be the target. The Matriarch servers must form a quorum.%n",
             "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
         },
@@ -84,7 +86,7 @@ public final class TransferLeaderCommand implements Callable<Integer> {
     private int transfer(Network network, Address server) throws IOException {
         long beganNanos = System.nanoTime();
         String answer =
-                FourLetterWord.send(network, server, "lead " + target + "\n").strip();
+                LeaderTransfer.request(network, server, target);
         if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
             spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
             return ExitCode.OK;

@@ -1,5 +1,7 @@
 package io.matriarch.core.request;
 
+import io.matriarch.wire.Id;
+
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.watch.WatchTable;
@@ -26,7 +28,10 @@ public abstract class ClientServiceMetrics {
     /** Returns the session of a connection, or 0 if the connection is closed or has none. */
     protected abstract long sessionOf(LinkId link);
 
-    /** Returns the current metrics. */
+    /** Returns the identities of the session's connection, or an empty list if it is not connected to this server. */
+public abstract List<Id> identitiesOf(long sessionId);
+
+/** Returns the current metrics. */
     public abstract ClientStats stats();
 
     /** Returns the current metrics with one entry per connection. */

@@ -1,5 +1,7 @@
 package io.matriarch.core.request.connection;
 
+import io.matriarch.wire.Id;
+
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.request.ClientStats;
@@ -56,6 +58,12 @@ public final class ConnectionMetrics extends ClientServiceMetrics {
     }
 
     @Override
+public List<Id> identitiesOf(long sessionId) {
+ClientConnection link = connections.of(sessionId);
+return link == null ? List.of() : link.identities().list();
+}
+
+@Override
     public int localSessionCount() {
         return sessions.local().count();
     }

@@ -61,7 +61,7 @@ final class FourLetterWordHandler {
 
     private void answer(String word, Bytes received, WordCaller caller) {
         if (word.equals(LeadCommand.NAME)) {
-            lead(LeadCommand.server(received), caller);
+            lead(received, caller);
             return;
         }
         String refusal = words.refusal(word);
@@ -136,8 +136,9 @@ final class FourLetterWordHandler {
         words.setTraceMask(mask);
     }
 
-    private void lead(@Nullable ServerId server, WordCaller caller) {
-        String refusal = LeadCommand.refusal(config.fourLetterWords(), caller.remoteAddress());
+    private void lead(Bytes line, WordCaller caller) {
+ServerId server = LeadCommand.server(line);
+String refusal = LeadCommand.refusal(line, caller.remoteAddress(), config, source.inspection());
         if (refusal != null || server == null) {
             caller.respond(refusal != null ? refusal : LeadCommand.USAGE);
         } else {
