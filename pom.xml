@@ -30,6 +30,7 @@
     <module>tooling/junit</module>
     <module>tooling/rules</module>
     <module>wire</module>
+    <module>keys</module>
     <module>tooling/harness</module>
     <module>core</module>
     <module>storage</module>

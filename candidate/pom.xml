@@ -40,7 +40,17 @@
 
   <build>
     <plugins>
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>key-reader</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration><sources><source>../keys/src/main/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Sizes the pool that junit-platform.properties enables. -->
         <groupId>org.apache.maven.plugins</groupId>

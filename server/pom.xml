@@ -82,7 +82,17 @@
           </execution>
         </executions>
       </plugin>
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>key-reader</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration><sources><source>../keys/src/main/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!--
           Many tests wait for timeouts, so several JVMs run in parallel. Each runs one class at a time, because tests change system

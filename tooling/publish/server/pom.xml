@@ -51,6 +51,10 @@
           <artifactSet>
             <includes><include>io.matriarch:matriarch-server-classes</include><include>io.netty:*</include></includes>
           </artifactSet>
+          <!-- The candidate library contains the same classes, possibly from another release. -->
+          <relocations combine.children="append">
+            <relocation><pattern>io.matriarch.keys</pattern><shadedPattern>io.matriarch.shaded.keys</shadedPattern></relocation>
+          </relocations>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
           </transformers>

@@ -1,5 +1,8 @@
 package io.matriarch.console;
 
+import java.util.stream.Stream;
+
+import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.server.config.KeyStoreFile;
@@ -94,10 +97,8 @@ public final class StandaloneConsole implements AutoCloseable {
     }
 
     private static Gate tlsGate(Path file, String password, Consumer<String> warnings) throws TlsException {
-        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-        KeyStoreFile.Type type = name.endsWith(".pem")
-                ? KeyStoreFile.Type.PEM
-                : name.endsWith(".jks") ? KeyStoreFile.Type.JKS : KeyStoreFile.Type.PKCS12;
+        String detected = KeyStoreLoader.typeOf(file);
+KeyStoreFile.Type type = Stream.of(KeyStoreFile.Type.values()).filter(known -> known.name().equals(detected)).findFirst().orElse(KeyStoreFile.Type.PKCS12);
 
         KeyStoreFile store = new KeyStoreFile(file, password, type);
         QuorumTls tls = new QuorumTls(

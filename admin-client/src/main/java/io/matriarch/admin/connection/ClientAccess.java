@@ -1,5 +1,9 @@
 package io.matriarch.admin.connection;
 
+import io.matriarch.candidate.internal.client.ClientConfigView;
+import io.matriarch.candidate.internal.client.ClientKeyStores;
+import java.util.Map;
+
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.candidate.internal.FipsMode;
@@ -20,7 +24,16 @@ import org.jspecify.annotations.Nullable;
  * @param credentials sent on each connection
  */
 public record ClientAccess(ZKClientConfig settings, List<Credentials> credentials) {
-    /** Returns the settings from the system properties, without credentials. */
+    public ClientAccess { settings = ClientConfigView.forClient(settings); }
+
+/** Returns a view of {@code settings} with other values for some properties. A null value hides the property. */
+public static ZKClientConfig overriding(ZKClientConfig settings, Map<String, @Nullable String> overrides) {
+ClientConfigView view = ClientConfigView.of(settings);
+for (String key : overrides.keySet()) { view = view.with(key, overrides.get(key)); }
+return view;
+}
+
+/** Returns the settings from the system properties, without credentials. */
     public static ClientAccess plain() {
         return new ClientAccess(new ZKClientConfig(), List.of());
     }
@@ -46,8 +59,8 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
             boolean hasStores = settings.getProperty(stores.getSslKeystoreLocationProperty()) != null
                     || settings.getProperty(stores.getSslTruststoreLocationProperty()) != null
                     || settings.getProperty(stores.getSslContextSupplierClassProperty()) != null;
-            return hasStores ? stores.createSSLContext(settings) : SSLContext.getDefault();
-        } catch (X509Exception.SSLContextException | NoSuchAlgorithmException e) {
+            return hasStores ? ClientKeyStores.context(settings) : SSLContext.getDefault();
+        } catch ( NoSuchAlgorithmException e) {
             throw new IOException("invalid TLS settings in --client-configuration: " + e.getMessage(), e);
         }
     }

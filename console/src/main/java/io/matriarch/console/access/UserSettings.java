@@ -1,5 +1,9 @@
 package io.matriarch.console.access;
 
+import java.util.Arrays;
+
+import io.matriarch.keys.internal.KeyStoreLoader;
+import io.matriarch.admin.connection.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,25 +32,13 @@ final class UserSettings {
         if (section(own).equals(section(users))) {
             overrides.put(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
         }
-        // ZKClientConfig can neither list nor remove its properties.
-        return new ZKClientConfig() {
-            @Override
-            public @Nullable String getProperty(String key) {
-                return overrides.containsKey(key) ? overrides.get(key) : users.getProperty(key);
-            }
-
-            @Override
-            public String getProperty(String key, String defaultValue) {
-                String value = getProperty(key);
-                return value == null ? defaultValue : value;
-            }
-        };
+        return ClientAccess.overriding(users, overrides);
     }
 
-    /** A copy of a key store, or another path to it, has the same identity. */
+    /** A copy of a key store, another path to it, or the other file of its pair has the same identity. */
     private static boolean isSame(String own, String other) {
         try {
-            return own.equals(other) || Files.mismatch(Path.of(own), Path.of(other)) < 0;
+            return own.equals(other) || Arrays.equals(KeyStoreLoader.read(Path.of(own), false), KeyStoreLoader.read(Path.of(other), false));
         } catch (IOException notFiles) {
             return false;
         }

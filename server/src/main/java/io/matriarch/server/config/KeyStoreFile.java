@@ -44,19 +44,7 @@ public record KeyStoreFile(
         /** The PKCS #12 binary format. */
         PKCS12,
         /** PEM text: either a private key, optionally encrypted, with its certificates, or certificates only. */
-        PEM;
-
-        /** Returns the format that the file extension indicates, or null if the extension is unknown. */
-        static @Nullable Type ofFile(String name) {
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (lower.endsWith(".jks")) {
-                return JKS;
-            }
-            if (lower.endsWith(".p12") || lower.endsWith(".pfx")) {
-                return PKCS12;
-            }
-            return lower.endsWith(".pem") ? PEM : null;
-        }
+        PEM
     }
 
     /** Omits the password. */

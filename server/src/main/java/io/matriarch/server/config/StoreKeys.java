@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -25,7 +26,7 @@ final class StoreKeys {
                 .doc("The store at this path contains " + content + ".");
         type = section.text(prefix + "type", "")
                 .conditional()
-                .shownDefault("from the file name")
+                .shownDefault("from the file")
                 .doc("The format is `JKS`, `PKCS12` or `PEM`.");
         password = section.text(prefix + "password", "")
                 .verbatim()
@@ -68,13 +69,11 @@ final class StoreKeys {
     private KeyStoreFile.@Nullable Type type(Settings settings, String fileName) {
         String text = settings.get(type);
         if (text.isEmpty()) {
-            KeyStoreFile.Type format = KeyStoreFile.Type.ofFile(fileName);
-            if (format == null && fileName.toLowerCase(Locale.ROOT).endsWith(".bcfks")) {
-                settings.add(location, NO_BCFKS);
-            } else if (format == null) {
-                settings.add(type, "is missing, and the file name " + fileName + " does not end in .jks, .p12 or .pem");
-            }
-            return format;
+            text = KeyStoreLoader.typeOf(Path.of(fileName));
+if (text == null) {
+settings.add(type, "is missing, and " + fileName + " is not a JKS, PKCS12 or PEM file");
+return null;
+} else if (text.equals("BCFKS")) { settings.add(location, NO_BCFKS); return null; }
         }
         try {
             return KeyStoreFile.Type.valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,5 +1,6 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.keys.internal.CertificateChains;
 import io.matriarch.server.config.KeyStoreFile;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class CertificateExpiry {
                 warnings.add(describeInvalid(entry.certificate(), entry.file(), now, entry.remedy()));
             } else if (now.plus(notice).isAfter(expiry)) {
                 long days = Duration.between(now, expiry).toDays();
-                warnings.add(CertificateChains.nameOf(entry.certificate()) + " in "
+                warnings.add(CertificateNames.describe(entry.certificate()) + " in "
                         + entry.file().location() + " expires in " + (days < 2 ? "less than 2" : days) + " days, at "
                         + expiry + "; " + entry.remedy());
             }
@@ -70,7 +71,7 @@ final class CertificateExpiry {
 
     /** Describes a certificate that has expired or is not yet valid. */
     static String describeInvalid(X509Certificate certificate, KeyStoreFile file, Instant now, String remedy) {
-        String name = CertificateChains.nameOf(certificate) + " in " + file.location();
+        String name = CertificateNames.describe(certificate) + " in " + file.location();
         Instant expiry = CertificateChains.expiryOf(certificate);
         return now.isAfter(expiry)
                 ? name + " expired at " + expiry + "; " + remedy

@@ -124,4 +124,10 @@ final class CertificateNames {
         addresses.forEach(address -> all.add(NetUtil.bytesToIpAddress(address)));
         return all.isEmpty() ? "no host" : String.join(", ", all);
     }
+
+/** Returns the name for messages, such as "certificate CN=zk1". */
+static String describe(X509Certificate certificate) {
+String subject = certificate.getSubjectX500Principal().getName();
+return "certificate " + (subject.isEmpty() ? "for " + of(certificate) : subject);
+}
 }

@@ -157,7 +157,7 @@ public final class HostnameForecast {
 
     private static List<X509Certificate> certificates(KeyStoreFile file, boolean needsKey)
             throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStoreLoader.read(file);
+        KeyStore store = StoreContent.load(file, !needsKey);
         List<X509Certificate> found = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
             if ((!needsKey || store.isKeyEntry(alias))

@@ -1,5 +1,6 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
@@ -20,12 +21,17 @@ record StoreContent(
         Bytes bytes,
         String password,
         @Nullable String readError) {
-    static StoreContent read(KeyStoreFile file) {
+    /** Loads a store once, with the password from the configuration. */
+static KeyStore load(KeyStoreFile file, boolean isTrustStore) throws GeneralSecurityException, IOException {
+return KeyStoreLoader.parse(file.type().name(), KeyStoreLoader.read(file.location(), isTrustStore), file.password(), isTrustStore);
+}
+
+static StoreContent read(KeyStoreFile file, boolean isTrustStore) {
         String source = "its password file";
         try {
             String password = file.currentPassword();
             source = "it";
-            return new StoreContent(file, Bytes.wrap(Files.readAllBytes(file.location())), password, null);
+            return new StoreContent(file, Bytes.wrap(KeyStoreLoader.read(file.location(), isTrustStore)), password, null);
         } catch (IOException e) {
             return new StoreContent(
                     file, Bytes.EMPTY, "", source + " cannot be read (" + TextFileDecoder.describeReadError(e) + ")");
@@ -38,7 +44,7 @@ record StoreContent(
             throw new TlsException(file + " cannot be used: " + readError, null);
         }
         try {
-            return KeyStoreLoader.parse(file.type(), bytes.toByteArray(), password, isTrustStore);
+            return KeyStoreLoader.parse(file.type().name(), bytes.toByteArray(), password, isTrustStore);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new TlsException(
                     file + " cannot be used: " + e.getMessage() + "; check the file, its type and its password", e);
@@ -49,7 +55,7 @@ record StoreContent(
     @Nullable
     String damage() {
         String damage = file.type() == KeyStoreFile.Type.PEM
-                ? PemFile.parse(bytes.toByteArray()).damage()
+                ? KeyStoreLoader.damageIn(bytes.toByteArray())
                 : null;
         return damage == null ? null : "in " + file + ", " + damage + "; correct or remove the block";
     }

@@ -1,5 +1,6 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.keys.internal.CertificateChains;
 import io.matriarch.server.config.QuorumTls;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -42,10 +43,10 @@ record TlsMaterial(
     /** The content of both stores. */
     record Source(StoreContent keys, StoreContent trust) {
         static Source read(QuorumTls config) {
-            StoreContent keys = StoreContent.read(config.keyStore());
+            StoreContent keys = StoreContent.read(config.keyStore(), false);
             return new Source(
                     keys,
-                    config.trustStore().equals(config.keyStore()) ? keys : StoreContent.read(config.trustStore()));
+                    config.trustStore().equals(config.keyStore()) ? keys : StoreContent.read(config.trustStore(), true));
         }
     }
 
@@ -57,7 +58,7 @@ record TlsMaterial(
             if (chains.isEmpty()) {
                 throw new TlsException(
                         "key store " + config.keyStore().location() + " contains no private key with a certificate;"
-                                + " put both in this file",
+                                + " put both in this file, or in NAME.key and NAME.crt",
                         null);
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");

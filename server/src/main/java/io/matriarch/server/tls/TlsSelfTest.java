@@ -1,5 +1,6 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.keys.internal.CertificateChains;
 import io.matriarch.server.config.QuorumTls;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
@@ -175,7 +176,7 @@ final class TlsSelfTest {
             }
             if (!CertificateChains.matches(key, certificate)) {
                 return "the private key in " + config.keyStore().location() + " does not match "
-                        + CertificateChains.nameOf(certificate)
+                        + CertificateNames.describe(certificate)
                         + "; install the key and the certificate that were issued together";
             }
             return null;
@@ -190,7 +191,7 @@ final class TlsSelfTest {
         if (usages != null && !usages.contains(usage) && !usages.contains(ANY_USAGE)) {
             add(
                     Problem.WRONG_KEY_USAGE,
-                    CertificateChains.nameOf(certificate) + " in "
+                    CertificateNames.describe(certificate) + " in "
                             + config.keyStore().location()
                             + " lacks the extended key usage " + name + ", so the other side is likely to reject it;"
                             + " issue a certificate with " + name);

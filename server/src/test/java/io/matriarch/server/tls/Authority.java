@@ -82,7 +82,7 @@ final class Authority implements AutoCloseable {
 
     /** The certificates that a server with this key shows. */
     static List<X509Certificate> chain(KeyStoreFile key) throws GeneralSecurityException, IOException {
-        KeyStore keys = KeyStoreLoader.read(key);
+        KeyStore keys = StoreContent.load(key, false);
         List<X509Certificate> chain = new ArrayList<>();
         for (Certificate each : keys.getCertificateChain(keys.aliases().nextElement())) {
             chain.add((X509Certificate) each);

@@ -4,6 +4,7 @@ import static io.matriarch.harness.tls.TestIdentity.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.keys.internal.Der;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
@@ -40,7 +41,7 @@ class PemKeyStoreTest {
 
     private KeyStore load(String text, String password) throws Exception {
         Path file = Files.writeString(dir.resolve("keys.pem"), text);
-        return KeyStoreLoader.read(new KeyStoreFile(file, password, KeyStoreFile.Type.PEM));
+        return StoreContent.load(new KeyStoreFile(file, password, KeyStoreFile.Type.PEM), false);
     }
 
     private void assertChain(String text, String password, TestIdentity... chain) throws Exception {

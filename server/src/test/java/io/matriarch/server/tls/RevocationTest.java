@@ -115,7 +115,7 @@ class RevocationTest {
     @Test
     void certificateInTheTrustStoreItselfIsNotAskedAbout() throws Exception {
         KeyStoreFile pinned = authority.trusted(bad);
-        assertThat(new RevocationCheck(KeyStoreLoader.read(pinned), Revocation.CRL, QuorumTls.Use.SERVERS)
+        assertThat(new RevocationCheck(StoreContent.load(pinned, false), Revocation.CRL, QuorumTls.Use.SERVERS)
                         .objection(Authority.chain(bad)))
                 .isNull();
     }
@@ -170,7 +170,7 @@ class RevocationTest {
     }
 
     private @Nullable String objection(KeyStoreFile key, Revocation revocation) throws Exception {
-        return new RevocationCheck(KeyStoreLoader.read(trust), revocation, QuorumTls.Use.SERVERS)
+        return new RevocationCheck(StoreContent.load(trust, false), revocation, QuorumTls.Use.SERVERS)
                 .objection(Authority.chain(key));
     }
 

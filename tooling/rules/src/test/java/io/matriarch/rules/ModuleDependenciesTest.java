@@ -35,7 +35,10 @@ class ModuleDependenciesTest {
     }
 
     @Test
-    void core_usesWire() {
+    void keys_usesTheJdkOnly() { mayUse("keys", "javax.crypto..", "javax.security.auth.x500.."); }
+
+@Test
+void core_usesWire() {
         mayUse("core", "io.matriarch.wire..");
     }
 
@@ -57,7 +60,7 @@ class ModuleDependenciesTest {
         mayUse(
                 "server",
                 "com.sun.management..",
-                "javax.crypto..",
+                "javax.crypto..", "io.matriarch.keys..",
                 "javax.management..",
                 "javax.naming..",
                 "javax.net.ssl..",
@@ -74,7 +77,7 @@ class ModuleDependenciesTest {
         // Whoever has Micrometer or Jackson may use the class that needs it.
         mayUse(
                 "candidate",
-                "javax.security.auth.login..",
+                "javax.security.auth.login..", "io.matriarch.keys..",
                 "org.apache.zookeeper..",
                 "io.micrometer..",
                 "com.fasterxml.jackson..");

@@ -52,7 +52,7 @@ class ToolDependenciesTest {
     @Test
     void console_usesTheAdminClientAndTheServersHttp() {
         mayUse(
-                "console",
+                "console", "io.matriarch.keys..",
                 "io.matriarch.wire..",
                 "io.matriarch.core.port..",
                 "io.matriarch.sim..",

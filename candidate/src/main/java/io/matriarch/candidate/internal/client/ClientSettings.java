@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings and credentials from which a session creates a ZooKeeper client for each session. */
 public final class ClientSettings {
-    private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
+    
 
     /** The client's connect and read timeouts are fractions of the session timeout. Below this they are too short to connect. */
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -150,12 +150,7 @@ public final class ClientSettings {
         if (own != null) {
             return own.newClient(connectString, timeoutMillis, watcher);
         }
-        ZKClientConfig effective = effectiveSettings();
-        if (effective.getBoolean(ZKClientConfig.SECURE_CLIENT)
-                && effective.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
-            // Compat: the client's default socket ignores the TLS setting and would send plaintext.
-            effective.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
-        }
+        ZKClientConfig effective = ClientConfigView.forClient(effectiveSettings());
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
         HostProvider provider = chosen == null ? null : chosen.get();
         if (provider != null) {

@@ -38,7 +38,7 @@ public final class TlsHandshake {
     public static SSLSocket over(Socket connected, String host, ZKClientConfig settings) throws IOException {
         try {
             SSLSocket socket = (SSLSocket)
-                    context(settings).getSocketFactory().createSocket(connected, host, connected.getPort(), true);
+                    ClientKeyStores.context(settings).getSocketFactory().createSocket(connected, host, connected.getPort(), true);
             try (ClientX509Util names = new ClientX509Util()) {
                 String protocols = settings.getProperty(names.getSslEnabledProtocolsProperty());
                 if (protocols != null) {
@@ -66,14 +66,6 @@ public final class TlsHandshake {
         }
     }
 
-    private static SSLContext context(ZKClientConfig settings) throws IOException {
-        try (ClientX509Util stores = new ClientX509Util()) {
-            return stores.createSSLContext(withDefaultProtocol(settings, stores.getSslProtocolProperty()));
-        } catch (X509Exception.SSLContextException e) {
-            throw new IOException("invalid TLS settings: " + root(e).getMessage(), e);
-        }
-    }
-
     private static void enable(SSLSocket socket, String protocols) throws IOException {
         try {
             socket.setEnabledProtocols(protocols.split(","));
@@ -82,24 +74,7 @@ public final class TlsHandshake {
         }
     }
 
-    /**
-     * Returns a view of the settings in which the protocol defaults to all that the JVM enables. The default of ZooKeeper 3.9.7 for such
-     * sockets is TLS 1.2 alone, which a 3.9.5 server rejects.
-     */
-    private static ZKClientConfig withDefaultProtocol(ZKClientConfig settings, String protocolKey) {
-        return new ZKClientConfig() {
-            @Override
-            public @Nullable String getProperty(String key) {
-                return key.equals(protocolKey) ? settings.getProperty(key, "TLS") : settings.getProperty(key);
-            }
-
-            @Override
-            public String getProperty(String key, String defaultValue) {
-                String value = getProperty(key);
-                return value == null ? defaultValue : value;
-            }
-        };
-    }
+    
 
     /** Tries a TLS handshake, and returns why it failed or null if it succeeded. */
     public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings) {
@@ -139,7 +114,7 @@ public final class TlsHandshake {
 
     /** Checks that the key store and trust store can be loaded, without connecting. */
     public static void check(ZKClientConfig settings) throws IOException {
-        context(settings);
+        ClientKeyStores.context(settings);
     }
 
     /** Describes a TLS failure. */

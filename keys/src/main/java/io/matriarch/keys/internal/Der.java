@@ -1,4 +1,4 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -8,10 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /** One ASN.1 value in DER encoding. The JDK has no public API for this format. Supports only single-byte tags. */
-final class Der {
-    static final int INTEGER = 0x02;
-    static final int OCTET_STRING = 0x04;
-    static final int SEQUENCE = 0x30;
+public final class Der {
+    public static final int INTEGER = 0x02;
+    public static final int OCTET_STRING = 0x04;
+    public static final int SEQUENCE = 0x30;
 
     private static final int LONG_LENGTH = 0x80;
     private static final int MAX_LENGTH_BYTES = 3;
@@ -24,16 +24,16 @@ final class Der {
         this.content = content;
     }
 
-    int tag() {
+    public int tag() {
         return tag;
     }
 
-    byte[] content() {
+    public byte[] content() {
         return content.clone();
     }
 
     /** Encodes a value whose content is the concatenation of {@code parts}. */
-    static byte[] encode(int tag, byte[]... parts) {
+    public static byte[] encode(int tag, byte[]... parts) {
         int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(tag);
@@ -51,7 +51,7 @@ final class Der {
     }
 
     /** Returns the elements of an encoded sequence. */
-    static List<Der> elementsOf(byte[] sequence) throws InvalidKeySpecException {
+    public static List<Der> elementsOf(byte[] sequence) throws InvalidKeySpecException {
         List<Der> outer = split(sequence);
         if (outer.size() != 1 || outer.get(0).tag != SEQUENCE) {
             throw malformed();

@@ -1,4 +1,4 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

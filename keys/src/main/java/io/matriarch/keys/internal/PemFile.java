@@ -1,6 +1,5 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
-import io.matriarch.storage.TextFileDecoder;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -45,7 +44,8 @@ record PemFile(List<Block> blocks, @Nullable String damage) {
     }
 
     static PemFile parse(byte[] content) {
-        String text = TextFileDecoder.decode(content, StandardCharsets.ISO_8859_1);
+        // PEM is ASCII, so dropping the zero bytes also decodes UTF-16.
+String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
         List<Block> blocks = new ArrayList<>();
         String damage = null;
         Matcher begin = BEGIN.matcher(text);
@@ -92,4 +92,6 @@ record PemFile(List<Block> blocks, @Nullable String damage) {
                 .filter(block -> block.label().endsWith("PRIVATE KEY"))
                 .toList();
     }
+
+boolean hasCertificate() { return blocks.stream().anyMatch(block -> CERTIFICATES.contains(block.label())); }
 }

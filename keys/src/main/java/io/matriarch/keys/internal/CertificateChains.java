@@ -1,4 +1,4 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the certificate of a private key, and its issuers, among unordered certificates. */
-final class CertificateChains {
+public final class CertificateChains {
     private CertificateChains() {}
 
     /** Orders certificates so that the maximum is valid at {@code now}, if any is, and expires last. */
-    static Comparator<X509Certificate> byUsefulness(Instant now) {
+    public static Comparator<X509Certificate> byUsefulness(Instant now) {
         return Comparator.comparing((X509Certificate certificate) -> isValid(certificate, now))
                 .thenComparing(CertificateChains::expiryOf);
     }
 
     /** Returns {@code leaf} followed by its issuers, as far as {@code candidates} contains them. */
-    static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> candidates, Instant now) {
+    public static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> candidates, Instant now) {
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = Optional.of(leaf);
         while (next.isPresent()) {
@@ -39,7 +39,7 @@ final class CertificateChains {
     }
 
     /** Returns whether {@code certificate} contains the public key that belongs to {@code key}. */
-    static boolean matches(PrivateKey key, X509Certificate certificate) {
+    public static boolean matches(PrivateKey key, X509Certificate certificate) {
         if (key instanceof RSAKey rsa) {
             return certificate.getPublicKey() instanceof RSAKey other
                     && rsa.getModulus().equals(other.getModulus());
@@ -56,7 +56,7 @@ final class CertificateChains {
     }
 
     /** Returns whether the JVM supports the algorithm and curve of {@code key}. */
-    static boolean canSign(PrivateKey key) {
+    public static boolean canSign(PrivateKey key) {
         try {
             return key instanceof RSAKey || signerFor(key).sign().length > 0;
         } catch (GeneralSecurityException e) {
@@ -75,7 +75,7 @@ final class CertificateChains {
         return signature;
     }
 
-    static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {
+    public static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {
         if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())) {
             return false;
         }
@@ -88,17 +88,13 @@ final class CertificateChains {
         }
     }
 
-    static boolean isValid(X509Certificate certificate, Instant now) {
+    public static boolean isValid(X509Certificate certificate, Instant now) {
         return !now.isBefore(certificate.getNotBefore().toInstant()) && !now.isAfter(expiryOf(certificate));
     }
 
-    static Instant expiryOf(X509Certificate certificate) {
+    public static Instant expiryOf(X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** Returns the name for messages, such as "certificate CN=zk1". */
-    static String nameOf(X509Certificate certificate) {
-        String subject = certificate.getSubjectX500Principal().getName();
-        return "certificate " + (subject.isEmpty() ? "for " + CertificateNames.of(certificate) : subject);
-    }
+    
 }

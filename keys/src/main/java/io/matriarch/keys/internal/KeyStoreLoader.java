@@ -1,6 +1,10 @@
-package io.matriarch.server.tls;
+package io.matriarch.keys.internal;
 
-import io.matriarch.server.config.KeyStoreFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,30 +20,68 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Loads keys and certificates from JKS, PKCS #12 and PEM files into an in-memory key store. */
-final class KeyStoreLoader {
-    private KeyStoreLoader() {}
+public final class KeyStoreLoader {
+    public static final String PEM = "PEM";
 
-    /**
-     * Loads {@code file}.
-     *
-     * @throws GeneralSecurityException if the content is invalid or the password is wrong
-     * @throws IOException if the file cannot be read
-     */
-    static KeyStore read(KeyStoreFile file) throws GeneralSecurityException, IOException {
-        return parse(file.type(), Files.readAllBytes(file.location()), file.password(), false);
-    }
+private static final int JKS_MAGIC = 0xFEEDFEED;
+
+private KeyStoreLoader() {}
+
+/** Returns JKS, PKCS12, PEM or BCFKS, as the extension or else the content indicates; null if neither does. */
+public static @Nullable String typeOf(Path file) {
+String name = file.toString().toLowerCase(Locale.ROOT);
+return switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
+case ".jks" -> "JKS";
+case ".p12", ".pfx" -> "PKCS12";
+case ".pem" -> PEM;
+case ".bcfks" -> "BCFKS";
+default -> typeOfContent(file);
+};
+}
+
+private static @Nullable String typeOfContent(Path file) {
+byte[] content;
+try { content = Files.readAllBytes(file); } catch (IOException e) {
+return null; // loading the file reports the cause
+}
+PemFile pem = PemFile.parse(content);
+if (!pem.blocks().isEmpty() || pem.damage() != null) { return PEM; }
+else if (content.length < Integer.BYTES) { return null; }
+else if (ByteBuffer.wrap(content).getInt() == JKS_MAGIC) { return "JKS"; }
+return content[0] == Der.SEQUENCE ? "PKCS12" : null;
+}
+
+/**
+ * Reads the content of a store. A PEM key store with only a key is completed by the {@code .crt} file of the same name, and one with
+ * only certificates by the {@code .key} file. The result is the same for both files of a pair.
+ */
+public static byte[] read(Path file, boolean isTrustStore) throws IOException {
+byte[] content = Files.readAllBytes(file);
+if (isTrustStore) { return content; }
+PemFile pem = PemFile.parse(content);
+boolean hasKey = !pem.keys().isEmpty();
+String stem = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
+Path sibling = file.resolveSibling(stem + (hasKey ? ".crt" : ".key"));
+if (hasKey == pem.hasCertificate() || pem.damage() != null || !Files.isRegularFile(sibling)) { return content; }
+if (!Files.isReadable(sibling)) { throw new IOException("permission denied for " + sibling); }
+byte[] rest = Files.readAllBytes(sibling);
+return ByteBuffer.allocate(content.length + rest.length).put(hasKey ? content : rest).put(hasKey ? rest : content).array();
+}
+
+/** Describes the first PEM block that {@link #parse} skips, or returns null if there is none. */
+public static @Nullable String damageIn(byte[] pem) { return PemFile.parse(pem).damage(); }
 
     /**
      * Loads the content of a file.
      *
      * @param isTrustStore whether private keys in a PEM file are ignored. Compat: all its certificates are then trusted.
      */
-    static KeyStore parse(KeyStoreFile.Type type, byte[] content, String password, boolean isTrustStore)
+    public static KeyStore parse(String type, byte[] content, String password, boolean isTrustStore)
             throws GeneralSecurityException, IOException {
-        if (type == KeyStoreFile.Type.PEM) {
+        if (type.equals(PEM)) {
             return fromPem(PemFile.parse(content), password, isTrustStore);
         }
-        KeyStore store = KeyStore.getInstance(type.name());
+        KeyStore store = KeyStore.getInstance(type);
         try {
             store.load(new ByteArrayInputStream(content), password.toCharArray());
         } catch (EOFException e) {

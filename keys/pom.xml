@@ -1,0 +1,14 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.matriarch</groupId>
+    <artifactId>matriarch</artifactId>
+    <version>0.2.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>matriarch-keys</artifactId>
+  <!-- Sources only. The server and the candidate library each compile them, so that neither needs another jar. -->
+  <packaging>pom</packaging>
+  <name>Matriarch :: keys</name>
+  <description>The reader for keys and certificates</description>
+</project>

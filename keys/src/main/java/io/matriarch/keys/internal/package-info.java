@@ -1,0 +1,5 @@
+/** Reads keys and certificates for servers and clients; see docs/security.md. Depends only on the JDK. Not for applications. */
+@NullMarked
+package io.matriarch.keys.internal;
+
+import org.jspecify.annotations.NullMarked;
