@@ -106,5 +106,10 @@ run_as_init() {
         matriarch_status=$?
     done
     case $matriarch_status in 134 | 137) sleep 1 ;; esac
+    # With TLS or credentials, the guard starts a JVM, which can take longer.
+    for _ in 1 2 3 4 5 6 7 8 9; do
+        grep -qs 'will[.]WillExecutor' /proc/[0-9]*/cmdline || break
+        sleep 1
+    done
     exit "$matriarch_status"
 }

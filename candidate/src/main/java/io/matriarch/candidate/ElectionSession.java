@@ -54,7 +54,7 @@ public final class ElectionSession implements AutoCloseable {
         ClientSettings client = builder.client;
         session = new ManagedSession(
                 client, builder.acl, builder.onWarning, builder.denied, builder.mayRejoin, builder.recheckInterval);
-        will = builder.witness.keeper(session, connected -> client.willOf(connected, session.addresses()));
+        will = builder.witness.keeper(session, client, connected -> client.willOf(connected, session.addresses()));
         session.start(will, will::close);
     }
 

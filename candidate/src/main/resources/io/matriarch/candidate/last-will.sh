@@ -3,6 +3,8 @@
 #
 # Needs bash, or a POSIX shell and nc.
 owner=$PPID
+kind=will # or will-tls
+executor=
 frames=
 dying= # the owner's PID while it is known to exist; later, the PID may be reused
 
@@ -43,7 +45,9 @@ take_will() {
 # As take_will, and replies to the owner whether the will is accepted.
 answer_will() {
     frames=
-    if [ -z "${BASH_VERSION-}" ] && ! command -v nc >/dev/null; then
+    if [ "$kind" = will-tls ] && [ -z "$executor" ]; then
+        echo "TLS needs a second JVM, which cannot load this application's classes: run matriarch witness --context NAME"
+    elif [ -z "${BASH_VERSION-}$executor" ] && ! command -v nc >/dev/null; then
         echo "neither bash nor nc is here"
     elif take_will "$@"; then
         echo will
@@ -124,7 +128,7 @@ close_everywhere() {
 
 # The first reachable server gets a head start, because servers that take the session from each other delay the failover.
 # The others are contacted in the background, because connecting to an unreachable host can take minutes to fail.
-carry_out_will() {
+close_in_plaintext() {
     if [ -n "${BASH_VERSION-}" ]; then
         { let_others_go_first; pause && close_everywhere; } &
         for server in $servers; do
@@ -135,3 +139,10 @@ carry_out_will() {
         close_everywhere
     fi
 } 2>/dev/null
+
+# The shell is faster than the executor, but cannot tell whether the servers require authentication, so both try.
+carry_out_will() {
+    [ -z "$executor" ] || { eval "$executor" >/dev/null 2>&1 & }
+    [ "$kind" = will-tls ] || close_in_plaintext
+    wait
+}

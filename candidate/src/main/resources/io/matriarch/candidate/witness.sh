@@ -2,6 +2,8 @@
 # The kernel closes that end when the owner exits for any reason. An owner that is paused, swapped out or cut off from the network
 # keeps it open. Input lines; others are ignored:
 #   will TIMEOUT SESSION PASSWORD HOST:PORT...   replaces the previous will. Milliseconds; 16 and 32 hexadecimal digits
+#   will-tls ...                                 the same for servers with TLS; needs an executor
+#   executor COMMAND                             a shell command that closes the session with TLS or credentials; gets no reply
 #   void                                         revokes the will
 # The reply is the first word, or an error. The password is sent only over the pipe, because arguments and environments are visible.
 trap '' HUP INT QUIT TERM TSTP PIPE
@@ -56,8 +58,8 @@ look_at_owner
 started=$born
 while read -r word arguments; do
     case $word in
-        will) answer_will $arguments ;;
-        will-tls) frames= && echo "the shell witness does not support TLS: run matriarch witness --client-configuration FILE" ;;
+        will | will-tls) kind=$word && answer_will $arguments ;;
+        executor) executor=$arguments ;;
         void) frames= && echo void ;;
     esac
 done

@@ -23,7 +23,8 @@ final class ReleasedAbbreviations {
         keep(root, "server", "--check", "--c");
         keep(root, "server", "--help", "--h", "--he");
         keep(root, "sidecar", "--max-connections", "--m");
-        keep(root, "witness", "--socket", "--s");
+        keep(root, "sidecar", "--auth", "--a");
+keep(root, "witness", "--socket", "--s");
         keepDespiteContext(root);
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.admin.connection;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+
 import io.matriarch.candidate.internal.client.ClientConfigView;
 import io.matriarch.candidate.internal.client.ClientKeyStores;
 import java.util.Map;
@@ -84,4 +86,9 @@ return view;
         credentials.forEach(one -> session.addAuth(one.scheme(), one.secret().toByteArray()));
         return session;
     }
+
+/** Returns the settings and credentials in the form that witnesses use. */
+public ClientLogin login() {
+return new ClientLogin(settings, credentials.stream().map(one -> new ClientLogin.AuthInfo(one.scheme(), one.secret().toByteArray())).toList());
+}
 }

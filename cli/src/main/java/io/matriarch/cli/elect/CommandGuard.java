@@ -1,5 +1,8 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+import io.matriarch.candidate.internal.will.WillExecutor;
+
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
@@ -36,7 +39,8 @@ final class CommandGuard implements Witness {
     /** An exit status above this value means that a signal terminated the process. */
     private static final int KILLED = 128;
 
-    private final Consumer<String> errorOutput;
+    private final ClientLogin login;
+private final Consumer<String> errorOutput;
     private final AtomicReference<String> lastWarning = new AtomicReference<>("");
 
     private @Nullable Process shell;
@@ -46,7 +50,7 @@ final class CommandGuard implements Witness {
     private boolean isClosed;
 
     /** Starts the guard shell. {@code errorOutput} receives error messages, one line each. */
-    CommandGuard(Consumer<String> errorOutput) {
+    CommandGuard(ClientLogin login, Consumer<String> errorOutput) { this.login = login;
         this.errorOutput = errorOutput;
         var unused = start();
     }
@@ -149,7 +153,7 @@ final class CommandGuard implements Witness {
         Process running = shell;
         if (running != null) {
             try {
-                running.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+                running.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
                 running.getOutputStream().flush();
             } catch (IOException e) {
                 // The shell has exited. The exit handler starts a new one.
@@ -162,7 +166,7 @@ final class CommandGuard implements Witness {
         Process running;
         synchronized (this) {
             running = shell;
-            send(will.line().strip());
+            send(WillExecutor.linesFor(will, login).strip());
         }
         String answer = running == null ? null : running.inputReader().readLine();
         if (!"will".equals(answer)) {

@@ -38,6 +38,7 @@ final class CommandLauncher {
     private static final List<String> SHELL_VARIABLES = List.of("PWD", "OLDPWD", "SHLVL", "PS1", "PS2", "_");
 
     private final List<String> command;
+private final Map<String, String> variables;
     private final List<String> exactCommand;
     private final SecureRandom random = new SecureRandom();
     private final boolean canSetLimit = canSetLimit();
@@ -46,8 +47,8 @@ final class CommandLauncher {
     private final List<String> descriptorOpener;
 
     /** {@code command} must be the last arguments of this process. */
-    CommandLauncher(List<String> command, String stopSignal, Consumer<String> infoOutput) {
-        this.command = command;
+    CommandLauncher(List<String> command, Map<String, String> variables, String stopSignal, Consumer<String> infoOutput) {
+        this.command = command; this.variables = variables;
         this.exactCommand = withExactBytes(command);
         this.signalOptions =
                 env.map(program -> CallerSignals.options(program, stopSignal)).orElse(List.of());
@@ -63,7 +64,8 @@ final class CommandLauncher {
     ProcessBuilder builder(String mark) {
         ProcessBuilder builder =
                 CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
-        builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
+        builder.environment().putAll(variables);
+builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
         if (exactCommand.equals(command) && !isExecutable(command.get(0))) {
             return builder; // so that the JVM reports the missing program
         }

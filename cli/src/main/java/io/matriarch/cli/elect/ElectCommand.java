@@ -1,5 +1,9 @@
 package io.matriarch.cli.elect;
 
+import java.util.Map;
+
+import io.matriarch.cli.contact.AclOption;
+
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
@@ -95,7 +99,7 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private ConnectionOptions connection =
-            new ConnectionOptions("A /CHROOT may follow. Default: start an embedded server.");
+            new ConnectionOptions("A /CHROOT may follow. Default: the context's, else an embedded server.");
 
     @Option(
             names = "--path",
@@ -127,6 +131,9 @@ public final class ElectCommand implements Callable<Integer> {
 
     @Mixin
     private MetricsOption metrics = new MetricsOption();
+
+@Mixin
+private AclOption acl = new AclOption();
 
     @Option(
             names = "--priority",
@@ -293,14 +300,14 @@ public final class ElectCommand implements Callable<Integer> {
         ClientAccess access = connection.client().access();
         ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .rejoinAfterDataLoss(mayRejoin);
+                .acl(acl.entries(connection.context())).rejoinAfterDataLoss(mayRejoin);
         if (command.isEmpty()) {
             LeasePromise.disableLastWill();
             return session;
         }
-        CommandGuard guard = new CommandGuard(this::complain);
+        CommandGuard guard = new CommandGuard(access.login(), this::complain);
         opened.push(guard::stop);
-        CommandLauncher launcher = new CommandLauncher(command, policy.signal(), this::say);
+        CommandLauncher launcher = new CommandLauncher(command, contextVariable(), policy.signal(), this::say);
         CommandRunner prepared = new CommandRunner(launcher, guard, policy, stop.grace(), this::complain);
         runner = prepared;
         SignalForwarding.start(prepared::signal, this::complain);
@@ -427,19 +434,28 @@ public final class ElectCommand implements Callable<Integer> {
         Duration interval = Duration.ofMillis(healthMillis);
         Duration timeout =
                 healthTimeoutMillis == null ? interval.multipliedBy(5) : Duration.ofMillis(healthTimeoutMillis);
-        HealthCommand healthCommand = new HealthCommand(check, timeout, this::complain);
+        HealthCommand healthCommand = new HealthCommand(check, contextVariable(), timeout, this::complain);
         opened.push(healthCommand::close);
         // The command's own timeout expires first. The library's timeout also covers a slow start or kill.
         return candidacy.healthy(healthCommand, interval, timeout.plusSeconds(1));
     }
 
-    private String connectString() {
+    /** Passes {@code --context} on to the commands. They inherit the other ways to select a context. */
+private Map<String, String> contextVariable() {
+List<String> arguments = connection.client().arguments();
+return has("--context") ? Map.of("MATRIARCH_CONTEXT", arguments.get(arguments.indexOf("--context") + 1)) : Map.of();
+}
+
+private String connectString() {
         String named = connection.connectString();
         if (named != null) {
             say("joining the election at " + path + " on " + named);
             return named;
         }
-        TestEnsemble own = TestEnsemble.start(1);
+        if (connection.context() != null) {
+throw usageError(connection.context() + " has no matriarch.servers: add them, or use --servers");
+}
+TestEnsemble own = TestEnsemble.start(1);
         opened.push(own::close);
         complain("no --servers: using an embedded server, so every instance that is started like this one leads. Use"
                 + " it only to try elect. Other instances can join this one with --servers "

@@ -1,5 +1,7 @@
 package io.matriarch.cli.elect;
 
+import java.util.Map;
+
 import io.matriarch.cli.option.CallerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +22,7 @@ final class HealthCommand implements BooleanSupplier {
     private static final int MAX_KILL_ROUNDS = 10;
 
     private final String command;
+private final Map<String, String> variables;
     private final Duration timeout;
     private final Consumer<String> errorOutput;
 
@@ -36,8 +39,8 @@ final class HealthCommand implements BooleanSupplier {
      * @param timeout the time after which the check fails and the command and its descendants are killed
      * @param errorOutput receives one line for each change of the result
      */
-    HealthCommand(String command, Duration timeout, Consumer<String> errorOutput) {
-        this.command = command;
+    HealthCommand(String command, Map<String, String> variables, Duration timeout, Consumer<String> errorOutput) {
+        this.command = command; this.variables = variables;
         this.timeout = timeout;
         this.errorOutput = errorOutput;
     }
@@ -83,7 +86,8 @@ final class HealthCommand implements BooleanSupplier {
         ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder("/bin/sh", "-c", command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put(MARK_VARIABLE, mark);
+        builder.environment().putAll(variables);
+builder.environment().put(MARK_VARIABLE, mark);
         Process process = builder.start();
         running = new ProcessTree(process.toHandle(), mark);
         return process;

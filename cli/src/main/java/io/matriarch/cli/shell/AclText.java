@@ -1,5 +1,7 @@
 package io.matriarch.cli.shell;
 
+import io.matriarch.cli.contact.AclOption;
+
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,35 +12,13 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** Parses and formats ACLs as {@code scheme:id:perms[,…]}. An id may contain colons and commas, so the permissions mark an entry's end. */
+/** Parses and formats ACLs as {@code scheme:id:perms[,…]}. */
 final class AclText {
-    private static final Pattern ENTRY = Pattern.compile("([^:,]+):(.*?):([cdrwa]+)(?:,|$)");
+private AclText() {}
 
-    /** Finds the start of another entry inside an id: any scheme after invalid permissions, or a built-in scheme after a separator. */
-    private static final Pattern MERGED_ENTRY =
-            Pattern.compile(":[^:,\\\\]*,[^:,=]+:|[,;]\\s*(?:world|auth|digest|ip|sasl|x509):");
-
-    private AclText() {}
-
-    static List<ACL> parse(String text) throws ShellException {
-        List<ACL> acl = new ArrayList<>();
-        Matcher entry = ENTRY.matcher(text);
-        int end = 0;
-        while (end < text.length()
-                && entry.find(end)
-                && entry.start() == end
-                && !MERGED_ENTRY.matcher(entry.group(2)).find()) {
-            acl.add(new ACL(Permission.bits(entry.group(3)), new Id(entry.group(1), entry.group(2))));
-            end = entry.end();
-        }
-        if (acl.isEmpty() || end < text.length()) {
-            throw ShellException.usage("'" + text.substring(end)
-                    + "' is not a valid ACL; expected scheme:id:perms[,…] with perms from the letters "
-                    + Permission.LETTERS
-                    + ", such as world:anyone:r,auth::cdrwa");
-        }
-        return acl;
-    }
+static List<ACL> parse(String text) throws ShellException {
+try { return AclOption.parse(text); } catch (IllegalArgumentException e) { throw ShellException.usage(String.valueOf(e.getMessage())); }
+}
 
     /** Formats each entry on two lines, like zkCli. */
     static String text(List<ACL> acl) {

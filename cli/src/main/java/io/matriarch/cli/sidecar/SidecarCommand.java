@@ -1,5 +1,7 @@
 package io.matriarch.cli.sidecar;
 
+import io.matriarch.cli.contact.AclOption;
+
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.metrics.MetricsEndpoint;
@@ -81,6 +83,9 @@ public final class SidecarCommand implements Callable<Integer> {
     @Mixin
     private MetricsOption metrics = new MetricsOption();
 
+@Mixin
+private AclOption acl = new AclOption();
+
     @Override
     public Integer call() throws InterruptedException {
         if (System.getProperty("matriarch.log.level") == null) {
@@ -132,7 +137,7 @@ public final class SidecarCommand implements Callable<Integer> {
                     .access()
                     .apply(ElectionSession.builder(connection.connectStringOr(DEFAULT_SERVERS)))
                     .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                    .rejoinAfterDataLoss(mayRejoin)
+                    .acl(acl.entries(connection.context())).rejoinAfterDataLoss(mayRejoin)
                     .onWarning(this::say)
                     // A closed stream can no longer report that its znode may not be deleted, which blocks the
                     // election.

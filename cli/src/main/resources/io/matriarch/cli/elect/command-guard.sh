@@ -7,7 +7,7 @@
 #   command PID   the command has started
 #   signal NAME PID   send a signal, which the JVM cannot do
 #   ended         the command and its descendants have exited
-#   will ...      as in witness.sh; "void" is also accepted, but gets no response here
+#   will ...      as in witness.sh, like "will-tls" and "executor"; "void" is also accepted, but gets no response here
 trap '' HUP INT QUIT TERM TSTP PIPE
 # No process that is older than elect belongs to the command. Skipping those keeps the search short on a busy host.
 look_at_owner
@@ -20,8 +20,8 @@ while read -r word value; do
         command) command=$value ;;
         signal) kill -s $value 2>/dev/null ;;
         ended) mark= && command= ;;
-        will) answer_will $value ;;
-        will-tls) frames= && echo "the shell witness does not support TLS: run matriarch witness --client-configuration FILE" ;;
+        will | will-tls) kind=$word && answer_will $value ;;
+        executor) executor=$value ;;
         void) frames= ;;
     esac
 done

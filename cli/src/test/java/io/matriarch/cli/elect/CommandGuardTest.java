@@ -1,5 +1,7 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -21,12 +23,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @VerifyTier
 class CommandGuardTest {
-    /** Offers a TLS will, which a shell must reject, and a plaintext will, which it revokes. Then it starts a command and dies. */
+    /** Offers a TLS will, which the shell rejects, and a plaintext will, which it revokes. Then it starts a command and dies. */
     static final class Owner {
         private Owner() {}
 
         public static void main(String[] args) throws Exception {
-            CommandGuard guard = new CommandGuard(System.out::println);
+            // No JVM can be started with this class path.
+System.setProperty("java.class.path", "x".repeat(200_000));
+CommandGuard guard = new CommandGuard(ClientLogin.plain(), System.out::println);
             List<InetSocketAddress> servers = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatIOException()

@@ -71,7 +71,7 @@ final class StoreKeys {
         if (text.isEmpty()) {
             text = KeyStoreLoader.typeOf(Path.of(fileName));
 if (text == null) {
-settings.add(type, "is missing, and " + fileName + " is not a JKS, PKCS12 or PEM file");
+settings.add(type, "is missing, and the file name " + fileName + " and the content do not indicate JKS, PKCS12 or PEM");
 return null;
 } else if (text.equals("BCFKS")) { settings.add(location, NO_BCFKS); return null; }
         }

@@ -35,8 +35,7 @@ public final class ClientSettings {
     private @Nullable ZKClientConfig settings;
     private @Nullable ClientFactory factory;
 
-    /** Each element adds one set of credentials to a client. */
-    private final List<Consumer<ZooKeeper>> credentials = new ArrayList<>();
+    private final List<ClientLogin.AuthInfo> credentials = new ArrayList<>();
 
     public ClientSettings(String connectString) {
         this.connectString = connectString;
@@ -81,7 +80,7 @@ public final class ClientSettings {
 
     public void add(String scheme, byte[] secret) {
         byte[] own = Objects.requireNonNull(secret, "credentials").clone();
-        credentials.add(client -> client.addAuthInfo(scheme, own));
+        credentials.add(new ClientLogin.AuthInfo(scheme, own));
     }
 
     /**
@@ -141,7 +140,7 @@ public final class ClientSettings {
         if (!client.getState().isAlive()) {
             throw new IOException("the ClientFactory returned a client that is closed; each session needs a new one");
         }
-        credentials.forEach(one -> one.accept(client));
+        loginOf(client).authenticate(client);
         return client;
     }
 
@@ -186,4 +185,7 @@ public final class ClientSettings {
                         : named,
                 client.getClientConfig().getBoolean(ZKClientConfig.SECURE_CLIENT));
     }
+
+/** Returns what another process needs to connect like {@code client}. */
+public ClientLogin loginOf(ZooKeeper client) { return new ClientLogin(client.getClientConfig(), List.copyOf(credentials)); }
 }

@@ -38,6 +38,14 @@ private ClientTrustManager(X509ExtendedTrustManager verifier) { this.verifier = 
 
 static boolean isAvailable() { return constructor().isPresent(); }
 
+/** Compat: Netty 4.2 enables the JDK's check for the client's own contexts too. */
+private static boolean nettyVerifies() {
+try {
+Class.forName("io.netty.channel.IoHandler", false, ZKTrustManager.class.getClassLoader());
+return !"NONE".equalsIgnoreCase(System.getProperty("io.netty.handler.ssl.defaultEndpointVerificationAlgorithm"));
+} catch (ClassNotFoundException olderNetty) { return false; }
+}
+
 /** The flags are: verify servers, verify clients and, in newer releases, allow reverse DNS lookups. */
 private static Optional<Constructor<?>> constructor() {
 return Stream.of(ZKTrustManager.class.getDeclaredConstructors())
@@ -63,7 +71,7 @@ if (constructor.getParameterCount() > arguments.size()) {
 arguments.add(X509Util.class.getMethod("allowReverseDnsLookup", ZKConfig.class).invoke(tls, settings));
 }
 X509ExtendedTrustManager verifier = (X509ExtendedTrustManager) constructor.newInstance(arguments.toArray());
-return isSupplied ? new ClientTrustManager(verifier) : verifier;
+return isSupplied && !nettyVerifies() ? new ClientTrustManager(verifier) : verifier;
 } catch (ReflectiveOperationException e) {
 throw new GeneralSecurityException("cannot verify host names with this ZooKeeper client: " + e, e);
 }

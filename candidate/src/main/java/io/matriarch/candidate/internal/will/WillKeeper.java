@@ -55,7 +55,7 @@ public final class WillKeeper implements SessionListener {
     }
 
     private final Session session;
-    private final Supplier<List<Source>> sources;
+    private final Function<ZooKeeper, List<Source>> sources;
     private final Function<ZooKeeper, LastWill> wills;
     private final WillStatus status;
     private final WitnessCalls calls;
@@ -80,7 +80,7 @@ public final class WillKeeper implements SessionListener {
     /** @param sources returns the sources that are currently available, in order of preference */
     WillKeeper(
             Session session,
-            Supplier<List<Source>> sources,
+            Function<ZooKeeper, List<Source>> sources,
             Function<ZooKeeper, LastWill> wills,
             Consumer<Boolean> listener) {
         this.session = session;
@@ -123,7 +123,7 @@ public final class WillKeeper implements SessionListener {
         }
         LastWill will = wills.apply(owner);
         List<String> problems = new ArrayList<>();
-        for (Source source : sources.get()) {
+        for (Source source : sources.apply(owner)) {
             try {
                 handOver(will, source);
                 accepted(owner, source, problems);

@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.will;
 
+import java.util.function.Function;
+
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import java.io.BufferedReader;
@@ -25,6 +27,7 @@ final class WitnessLink implements Witness {
 
     private final Line line;
     private final Closeable end;
+private final Function<LastWill, String> format;
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
@@ -35,7 +38,7 @@ final class WitnessLink implements Witness {
     }
 
     /** Creates a link. {@code end} disconnects from the witness without making it close the session. */
-    WitnessLink(Line line, Closeable end) {
+    WitnessLink(Line line, Closeable end, Function<LastWill, String> format) { this.format = format;
         this.line = line;
         this.end = end;
     }
@@ -55,14 +58,14 @@ final class WitnessLink implements Witness {
 
     @Override
     public void take(LastWill will) throws IOException {
-        String reply = request(will.line());
+        String reply = request(format.apply(will));
         if (!reply.equals("will")) {
             throw new IOException(reply.equals(END) ? "the witness has exited" : "the witness replied: " + reply);
         }
     }
 
     private String request(String text) throws IOException {
-        line.send(text.getBytes(StandardCharsets.US_ASCII));
+        line.send(text.getBytes(StandardCharsets.UTF_8));
         try {
             @Nullable String reply = replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (reply == null) {

@@ -1,9 +1,12 @@
 package io.matriarch.candidate.internal.will;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
 import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.client.ClientSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +42,12 @@ public final class WitnessSelector {
     }
 
     /** Creates the keeper of the last wills for {@code session}. */
-    public WillKeeper keeper(Session session, Function<ZooKeeper, LastWill> wills) {
-        return new WillKeeper(session, () -> sources(session.userThreads()), wills, listener);
+    public WillKeeper keeper(Session session, ClientSettings settings, Function<ZooKeeper, LastWill> wills) {
+return new WillKeeper(session, owner -> sources(session.userThreads(), () -> settings.loginOf(owner)), wills, listener);
     }
 
     /** Returns the sources that are currently available, in order of preference. */
-    List<WillKeeper.Source> sources(Executor threads) {
+    List<WillKeeper.Source> sources(Executor threads, Supplier<ClientLogin> login) {
         Supplier<? extends Witness> given = supplier;
         if (given != null) {
             return List.of(new WillKeeper.Source("application", given::get, null));
@@ -61,7 +64,7 @@ public final class WitnessSelector {
             String risk = ContainerLifetime.whyItEndsWithThisProcess()
                     .map(reason -> reason + CONTAINER_ADVICE)
                     .orElse(null);
-            sources.add(new WillKeeper.Source("shell", () -> WitnessShell.start(threads), risk));
+            sources.add(new WillKeeper.Source("shell", () -> WitnessShell.start(threads, login), risk));
         }
         return sources;
     }

@@ -1,5 +1,8 @@
 package io.matriarch.candidate.internal.will;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+import java.util.function.Supplier;
+
 import io.matriarch.candidate.Witness;
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Starts a witness for this process: a shell that runs {@code last-will.sh} and waits on a pipe. It starts within milliseconds and uses 4
- * MB, a tenth of a JVM. It does not support TLS.
+ * MB, a tenth of a JVM. For TLS and authentication, it starts a {@link WillExecutor} after the death.
  */
 final class WitnessShell {
     /** Bash can open TCP connections itself. Other shells need nc. */
@@ -39,7 +42,7 @@ final class WitnessShell {
     private WitnessShell() {}
 
     /** Starts the shell. One of {@code threads} stays blocked for as long as it runs. */
-    static Witness start(Executor threads) throws IOException {
+    static Witness start(Executor threads, Supplier<ClientLogin> login) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command()).directory(new File("/")).redirectError(ProcessBuilder.Redirect.DISCARD);
         // The environment may contain secrets, and bash would execute BASH_ENV.
@@ -55,7 +58,7 @@ final class WitnessShell {
                             input.write(text);
                             input.flush();
                         },
-                        process::destroyForcibly);
+                        process::destroyForcibly, will -> WillExecutor.linesFor(will, login.get()));
                 started.complete(link);
                 link.listen(process.getInputStream());
             } catch (IOException | RuntimeException | OutOfMemoryError e) {

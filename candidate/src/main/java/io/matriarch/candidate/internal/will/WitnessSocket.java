@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.will;
 
+import io.matriarch.candidate.LastWill;
+
 import io.matriarch.candidate.Witness;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -59,7 +61,7 @@ final class WitnessSocket {
             channel.close();
             throw new IOException("the witness at " + socket + " cannot be reached: " + e.getMessage(), e);
         }
-        WitnessLink link = new WitnessLink(text -> send(channel, text), () -> revokeAndClose(channel));
+        WitnessLink link = new WitnessLink(text -> send(channel, text), () -> revokeAndClose(channel), LastWill::line);
         threads.execute(() -> link.listen(Channels.newInputStream(channel)));
         return link;
     }

@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.will;
 
+import io.matriarch.candidate.internal.client.ClientLogin;
+
 import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,7 +95,7 @@ class WitnessSelectorTest {
         System.setProperty(WitnessSocket.PROPERTY, "none");
         WitnessSelector choice = new WitnessSelector();
         choice.wantOwn();
-        assertThat(choice.sources(Runnable::run)).isEmpty();
+        assertThat(choice.sources(Runnable::run, ClientLogin::plain)).isEmpty();
     }
 
     @Test

@@ -1,9 +1,12 @@
-package io.matriarch.cli.witness;
+package io.matriarch.candidate.internal.will;
 
-import io.matriarch.admin.connection.Address;
-import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.candidate.internal.client.ClientConfigView;
+import io.matriarch.candidate.internal.client.ClientLogin;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.client.ZKClientConfig;
+
 import io.matriarch.candidate.LastWill;
-import io.matriarch.candidate.TlsSocket;
+import io.matriarch.candidate.internal.client.TlsHandshake;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,29 +25,27 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.StaticHostProvider;
 
 /** Closes the sessions of dead processes: resumes each session with its password, then sends closeSession. */
-final class SessionCloser {
+public final class SessionCloser {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final int PAUSE_MILLIS = 250;
+private static final int HEAD_START_MILLIS = 500;
 
     private static final int WARM_UP_RUNS = 50;
 
     private static final int CONNECT_BYTES = 45;
     private static final int REQUEST_BYTES = 8;
+private static final int MAX_REPLY_BYTES = 1000;
     private static final int CLOSE_SESSION = -11;
 
     private final Executor threads;
-    private final ClientAccess access;
+    private final ClientLogin access;
 
     /** Unless empty, replaces the servers of each last will. */
     private final List<InetSocketAddress> servers;
 
     /** Creates a closer that connects with the TLS settings and credentials in {@code access}. */
-    SessionCloser(Executor threads, ClientAccess access, List<Address> servers) {
-        this.threads = threads;
-        this.access = access;
-        this.servers = servers.stream()
-                .map(server -> InetSocketAddress.createUnresolved(server.host(), server.port()))
-                .toList();
+    public SessionCloser(Executor threads, ClientLogin access, List<InetSocketAddress> servers) {
+this.threads = threads; this.access = access; this.servers = servers;
     }
 
     /**
@@ -52,7 +53,7 @@ final class SessionCloser {
      *
      * @throws IllegalArgumentException if the will requires TLS and this witness is not configured for it
      */
-    LastWill checked(LastWill will) {
+    public LastWill checked(LastWill will) {
         if (will.isSecure() && !access.isSecure()) {
             throw new IllegalArgumentException(
                     "this witness is not configured for TLS: start it with --client-configuration FILE");
@@ -61,14 +62,14 @@ final class SessionCloser {
     }
 
     /** Warms up the closing code against a local dummy socket, because the first run takes ten times as long as later runs. */
-    static void warmUp() throws IOException {
+    public static void warmUp() throws IOException {
         try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             own.setSoTimeout(TIMEOUT_MILLIS);
             Thread server = new Thread(() -> answerAll(own), "warm-up");
             server.setDaemon(true);
             server.start();
             LastWill none = new LastWill(0, new byte[16], 1, List.of(), false);
-            SessionCloser closer = new SessionCloser(Runnable::run, ClientAccess.plain(), List.of());
+            SessionCloser closer = new SessionCloser(Runnable::run, new ClientLogin(ClientConfigView.of(new ZKClientConfig()).with(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false"), List.of()), List.of());
             for (int i = 0; i < WARM_UP_RUNS; i++) {
                 closer.closeAt(none, new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
             }
@@ -93,57 +94,64 @@ final class SessionCloser {
      *
      * @return whether a server responded
      */
-    boolean close(LastWill will) throws InterruptedException {
+    public boolean close(LastWill will) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
         List<InetSocketAddress> targets = servers.isEmpty() ? will.servers() : servers;
-        List<CompletableFuture<Void>> attempts = targets.stream()
-                .map(server ->
-                        CompletableFuture.runAsync(() -> closeWithRetries(will, server, endNanos, isAnswered), threads))
-                .toList();
+        // A login takes several round trips, in which another server would take the session away.
+long headStartMillis = logsIn(will) ? HEAD_START_MILLIS : 0;
+List<CompletableFuture<Void>> attempts = IntStream.range(0, targets.size())
+.mapToObj(i -> CompletableFuture.runAsync(() -> closeWithRetries(will, targets.get(i), i * headStartMillis, endNanos, isAnswered), threads)).toList();
         var unused = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> isAnswered.complete(false));
         return isAnswered.join();
     }
 
-    private void closeWithRetries(
-            LastWill will, InetSocketAddress server, long endNanos, CompletableFuture<Boolean> isAnswered) {
-        while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
-            if (closeAt(will, server)) {
-                isAnswered.complete(true);
-                return;
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
-        }
-    }
+    private void closeWithRetries(LastWill will, InetSocketAddress server, long delayMillis, long endNanos, CompletableFuture<Boolean> isAnswered) {
+try {
+TimeUnit.MILLISECONDS.sleep(delayMillis);
+while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
+if (closeAt(will, server)) { isAnswered.complete(true); return; }
+TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+}
+} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
+}
 
-    /** Returns whether the server responded, which means that the session was closed or no longer existed. */
-    private boolean closeAt(LastWill will, InetSocketAddress server) {
+
+
+/** Returns whether the server responded, which means that the session was closed or no longer existed. */
+private boolean closeAt(LastWill will, InetSocketAddress server) {
         try {
-            if (!access.isAnonymous() && will.isSecure() == access.isSecure()) {
+            if (logsIn(will)) {
                 return closeAuthenticated(will, server);
             }
             try (Socket socket = connect(will, server)) {
                 socket.getOutputStream().write(frames(will));
-                return socket.getInputStream().read() >= 0;
+                boolean isAnswered = socket.getInputStream().read() >= 0;
+awaitEnd(socket);
+return isAnswered;
             }
         } catch (IOException e) {
             return false;
         }
     }
 
-    private Socket connect(LastWill will, InetSocketAddress server) throws IOException {
+    private boolean logsIn(LastWill will) { return access.authenticates() && will.isSecure() == access.isSecure(); }
+
+/** The server closes the connection after the session. Disconnecting earlier could cancel the request. */
+private static void awaitEnd(Socket socket) {
+try { var unused = socket.getInputStream().readNBytes(MAX_REPLY_BYTES); } catch (IOException e) {
+// The server has the request.
+}
+}
+
+private Socket connect(LastWill will, InetSocketAddress server) throws IOException {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            return will.isSecure() ? TlsSocket.over(socket, server.getHostString(), access.settings()) : socket;
+            return will.isSecure() ? TlsHandshake.over(socket, server.getHostString(), access.settings()) : socket;
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -164,8 +172,7 @@ final class SessionCloser {
                 will.sessionId(),
                 will.password(),
                 false,
-                new StaticHostProvider(List.of(server)),
-                access.settings());
+                new StaticHostProvider(List.of(server)), ClientConfigView.forClient(access.settings()));
         try {
             access.authenticate(client);
             if (isThere.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
