@@ -191,16 +191,18 @@ set_server_options() {
 }
 
 on_oom=
+# The JVM would print its warnings between a command's results.
+warnings_to_stderr="-Xlog:all=off -Xlog:all=warning,$archive_log_off:stderr"
 case $command in
     server) set_server_options ;;
-    simulate | history) options=$serial ;;
+    simulate | history) options="$serial $warnings_to_stderr" ;;
     bench | soak) options= ;;
     # Standard output belongs to elect's command. A small young generation keeps these long-running processes small.
     elect | sidecar)
         options="$serial $c1_only -XX:MaxNewSize=8m -XX:+ExitOnOutOfMemoryError"
-        options="$options -XX:+DisplayVMOutputToStderr -Xlog:all=off -Xlog:all=warning,$archive_log_off:stderr"
+        options="$options -XX:+DisplayVMOutputToStderr $warnings_to_stderr"
         ;;
-    *) options="$serial $c1_only" ;;
+    *) options="$serial $c1_only $warnings_to_stderr" ;;
 esac
 
 # --- the terminal ------------------------------------------------------------------------------------------------------

@@ -94,7 +94,7 @@ class TlsTest {
     @CsvSource({
         "zookeeper.ssl.trustStore.location, '',        the server's certificate is not accepted",
         "zookeeper.ssl.keyStore.location,   /no/store, invalid TLS settings",
-        "zookeeper.client.secure,           false,     is TLS on one side only?",
+        "zookeeper.client.secure,           false,     the port requires TLS",
     })
     void settingThatLetsNobodyIn_isToldWithinSeconds(String key, String value, String reason) throws Exception {
         ZKClientConfig settings = secured();

@@ -1,5 +1,6 @@
 package io.matriarch.cli;
 
+import java.util.stream.Stream;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
@@ -88,10 +89,33 @@ public final class Main implements Callable<Integer> {
     /** Runs one command and exits with its exit code. */
     public static void main(String[] args) {
         try {
-            System.exit(commandLine().execute(args));
+            CommandLine commandLine = commandLine();
+            if (!runsServer(args)) {
+                reserveStandardOutput(commandLine);
+            }
+            System.exit(commandLine.execute(args));
         } catch (OutOfMemoryError e) {
             System.err.println("matriarch: " + LimitHints.outOfMemory());
             System.exit(CommandLine.ExitCode.SOFTWARE);
+        }
+    }
+
+    /** Every option of {@code server} makes it print a result instead of running a server. */
+    private static boolean runsServer(String[] args) {
+        return args.length > 1 && args[0].equals("server") && Stream.of(args)
+                .takeWhile(argument -> !argument.equals("--"))
+                .noneMatch(argument -> argument.startsWith("-"));
+    }
+
+    /**
+     * Leaves standard output to picocli's writer, through which commands print their results. Everything else goes to standard error, such as
+     * a user's Logback configuration or a JAAS module. Libraries are silent by default, because the commands report their errors.
+     */
+    private static void reserveStandardOutput(CommandLine commandLine) {
+        commandLine.setOut(commandLine.getOut());
+        System.setOut(System.err);
+        if (System.getProperties().putIfAbsent("matriarch.log.level", "WARN") == null) {
+            System.setProperty("matriarch.log.libraryLevel", "OFF");
         }
     }
 

@@ -27,6 +27,8 @@ import java.util.List;
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     /** The system property that sets the lowest level to log. */
     static final String LEVEL_PROPERTY = "matriarch.log.level";
+    /** The system property with which commands silence the libraries, which otherwise log warnings and errors. */
+    static final String LIBRARY_LEVEL_PROPERTY = "matriarch.log.libraryLevel";
     /** The system property that names a Logback configuration file. */
     static final String FILE_PROPERTY = "logback.configurationFile";
     /** The system property with the level and the appender names. ROLLINGFILE selects a file; any other name selects the console. */
@@ -66,9 +68,10 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         if (file != null && file.isStarted()) {
             root.addAppender(file);
         }
-        // Libraries log only warnings and errors.
-        context.getLogger("io.netty").setLevel(Level.WARN);
-        context.getLogger("org.apache.zookeeper").setLevel(Level.WARN);
+        Level libraryLevel = Level.toLevel(System.getProperty(LIBRARY_LEVEL_PROPERTY), Level.WARN);
+        for (String library : List.of("io.netty", "io.micrometer", "org.apache.zookeeper")) {
+            context.getLogger(library).setLevel(libraryLevel);
+        }
         AuditFile.install(context);
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.admin.connection;
 
+import java.net.SocketTimeoutException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,12 @@ public final class FourLetterWord {
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
     private static final String REFUSED = " is not executed because it is not in the whitelist.";
+
+    private static final int WORD_BYTES = 4;
+    private static final int TLS_ALERT = 21;
+
+    /** After this time without a response to a plaintext word, the port is probed for TLS. */
+    private static final int SILENCE_MILLIS = 1500;
 
     private FourLetterWord() {}
 
@@ -30,35 +37,49 @@ public final class FourLetterWord {
      * Sends {@code word} and reads the response until the server closes the connection.
      *
      * @throws NotAllowedException if the server does not allow or support the word
-     * @throws IOException if the server is unreachable, the read times out, or the response is too long
+     * @throws TlsMismatchException if the TLS settings do not fit the server
+     * @throws IOException if the server is unreachable, or the response is too long or not complete within the timeout
      */
     public static String send(Network network, Address server, String word) throws IOException {
-        try (Socket socket = network.connect(server)) {
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            InputStream in = socket.getInputStream();
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
-            byte[] chunk = new byte[8192];
-            int read = in.read(chunk);
-            while (read >= 0) {
-                if (answer.size() + read > MAX_ANSWER_BYTES) {
-                    throw new IOException(
-                            "the response to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
-                }
-                answer.write(chunk, 0, read);
-                read = in.read(chunk);
-            }
-            String text = answer.toString(StandardCharsets.UTF_8);
-            // Compat: ZooKeeper closes the connection without a response when it receives an unknown word.
-            if (text.isEmpty()) {
-                throw new NotAllowedException(
-                        "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
-            } else if (text.contains(word + REFUSED)) {
-                throw new NotAllowedException("the server does not allow '" + word.strip()
-                        + "': add it to 4lw.commands.whitelist in its zoo.cfg");
-            }
-            return text;
+        // Compat: ZooKeeper closes the connection on an unknown word. That is too common to diagnose each time.
+        boolean needsDiagnosis = word.length() > WORD_BYTES || word.equals("srvr");
+        TimedConnection connection = network.connect(server);
+        String text;
+        try (connection) {
+            connection.output().write(word.getBytes(StandardCharsets.US_ASCII));
+            text = read(connection, network, server, word);
         } catch (SocketException | SSLException e) {
-            throw network.broken(server, e);
+            throw needsDiagnosis || network.access().isSecure() ? network.diagnosed(server, e) : e;
         }
+        if (text.isEmpty() || text.charAt(0) == TLS_ALERT) {
+            IOException unknown = new NotAllowedException(
+                    "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
+            throw needsDiagnosis || !text.isEmpty() ? network.diagnosed(server, unknown) : unknown;
+        } else if (text.contains(word + REFUSED)) {
+            throw new NotAllowedException("the server does not allow '" + word.strip()
+                    + "': add it to 4lw.commands.whitelist in its zoo.cfg");
+        }
+        return text;
+    }
+
+    private static String read(TimedConnection connection, Network network, Address server, String word) throws IOException {
+        TimeLimit limit = TimeLimit.after(network.timeoutMillis());
+        InputStream in = connection.input();
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
+        if (!network.access().isSecure() && word.length() == WORD_BYTES) {
+            // A TLS port silently waits for a fifth byte. Sending one could make ZooKeeper reset the connection.
+            connection.readWithin(TimeLimit.after(Math.min(SILENCE_MILLIS, limit.millis() / 4)));
+            try {
+                response.writeBytes(in.readNBytes(1));
+            } catch (SocketTimeoutException silent) {
+                network.requireMatchingTls(server, limit);
+            }
+        }
+        connection.readWithin(limit);
+        response.writeBytes(in.readNBytes(MAX_ANSWER_BYTES + 1));
+        if (response.size() > MAX_ANSWER_BYTES) {
+            throw new IOException("the response to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
+        }
+        return response.toString(StandardCharsets.UTF_8);
     }
 }

@@ -54,6 +54,14 @@ public record EnsembleReport(
         return servers.stream().allMatch(server -> server.failure() != null);
     }
 
+    /** Returns the address of each server that did not respond, with the reason. */
+    public String describeFailures() {
+        return servers.stream()
+                .filter(server -> server.failure() != null)
+                .map(server -> server.address() + ": " + server.failure())
+                .collect(Collectors.joining(", "));
+    }
+
     /** Returns whether all servers that responded are standalone. */
     public boolean isStandalone() {
         return !isUnreachable()

@@ -1,5 +1,10 @@
 package io.matriarch.admin.discovery;
 
+import java.net.SocketTimeoutException;
+import java.io.BufferedInputStream;
+import io.matriarch.admin.connection.TlsMismatchException;
+import io.matriarch.admin.connection.TimedConnection;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
@@ -33,7 +38,8 @@ public final class ReadingSession implements Closeable {
     private static final int LAST_XID = -1;
 
     private final Address server;
-    private final Socket socket;
+    private final TimedConnection socket;
+    private final int timeoutMillis;
     private final DataInputStream in;
     private final DataOutputStream out;
     private final Deque<Integer> sentOpcodes = new ArrayDeque<>();
@@ -43,6 +49,7 @@ public final class ReadingSession implements Closeable {
     private final String loginFailure;
 
     private int nextXid = 1;
+    private boolean isResponsePending;
 
     /** Connects, opens a session (which creates a transaction) and authenticates with the credentials of {@code network}. */
     public static ReadingSession open(Address server, Network network) throws CannotVerifyException {
@@ -63,14 +70,15 @@ public final class ReadingSession implements Closeable {
     private ReadingSession(Address server, Network network, String loginFailure) throws CannotVerifyException {
         this.loginFailure = loginFailure;
         this.server = server;
+        this.timeoutMillis = network.timeoutMillis();
         try {
             this.socket = network.connect(server);
         } catch (IOException e) {
             throw new CannotVerifyException("cannot connect to " + server + ": " + e.getMessage());
         }
         try {
-            this.in = new DataInputStream(socket.getInputStream());
-            this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1 << 16));
+            this.in = new DataInputStream(new BufferedInputStream(socket.input()));
+            this.out = new DataOutputStream(new BufferedOutputStream(socket.output(), 1 << 16));
             write(new ConnectRequest(
                             0,
                             0,
@@ -87,8 +95,12 @@ public final class ReadingSession implements Closeable {
             }
         } catch (IOException | MalformedException e) {
             close();
-            throw new CannotVerifyException(server + " did not open a session (" + reason(e)
-                    + "): it is not serving clients, or it requires TLS on this port");
+            if (e instanceof SocketTimeoutException
+                    || !(network.diagnosed(server, new IOException(e)) instanceof TlsMismatchException mismatch)) {
+                throw new CannotVerifyException(
+                        server + " did not open a session (" + reason(e) + "): it is not serving clients");
+            }
+            throw new CannotVerifyException("cannot connect to " + server + ": " + mismatch.getMessage());
         }
     }
 
@@ -190,6 +202,11 @@ public final class ReadingSession implements Closeable {
     }
 
     private Bytes readFrame() throws IOException {
+        // A response that has timed out keeps its deadline, so that closing the session does not wait again.
+        if (!isResponsePending) {
+            socket.readWithin(TimeLimit.after(timeoutMillis));
+        }
+        isResponsePending = true;
         int length = in.readInt();
         if (length < 0 || length > Network.MAX_LENGTH_BYTES) {
             throw new MalformedException(
@@ -199,6 +216,7 @@ public final class ReadingSession implements Closeable {
         if (frame.length < length) {
             throw new EOFException();
         }
+        isResponsePending = false;
         return Bytes.wrap(frame);
     }
 

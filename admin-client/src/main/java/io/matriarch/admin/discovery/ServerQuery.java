@@ -1,5 +1,8 @@
 package io.matriarch.admin.discovery;
 
+import java.net.UnknownHostException;
+import java.net.SocketTimeoutException;
+import io.matriarch.admin.connection.TlsMismatchException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -142,8 +145,8 @@ final class ServerQuery {
         String answer;
         try {
             answer = FourLetterWord.send(network, address, "peer");
-        } catch (FourLetterWord.NotAllowedException e) {
-            return null;
+        } catch (TlsMismatchException | SocketTimeoutException | UnknownHostException e) {
+            throw e; // another word would fail in the same way, and double the wait
         } catch (IOException e) {
             // Compat: ZooKeeper resets the connection on an unknown command. The next command shows whether the server
             // is up.

@@ -1,5 +1,6 @@
 package io.matriarch.admin.http;
 
+import io.matriarch.admin.connection.TimeLimit;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -227,11 +228,21 @@ private static final int MAX_REPLY_BYTES = 1 << 20;
         connection.setRequestProperty("Authorization", header);
     }
 
-    private static Reply reply(HttpURLConnection connection) throws IOException {
+    private Reply reply(HttpURLConnection connection) throws IOException {
         return reply(connection, MAX_REPLY_BYTES);
     }
 
-    private static Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
+    private Reply reply(HttpURLConnection connection, int maxBytes) throws IOException {
+        // The read timeout alone restarts with each byte.
+        TimeLimit limit = TimeLimit.after((long) connection.getConnectTimeout() + connection.getReadTimeout());
+        try {
+            return limit.call(() -> readReply(connection, maxBytes));
+        } catch (IOException e) {
+            throw network.explained(connection.getURL().getHost(), e);
+        }
+    }
+
+    private static Reply readReply(HttpURLConnection connection, int maxBytes) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getInputStream()

@@ -25,10 +25,7 @@ public record RestartPlan(List<Long> order) {
      */
     public static RestartPlan of(EnsembleReport ensemble) throws CannotVerifyException {
         if (ensemble.isUnreachable()) {
-            throw new CannotVerifyException("restart not started: no server responded: "
-                    + ensemble.servers().stream()
-                            .map(server -> server.address() + ": " + server.failure())
-                            .collect(Collectors.joining(", ")));
+            throw new CannotVerifyException("restart not started: no server responded: " + ensemble.describeFailures());
         } else if (ensemble.isStandalone()) {
             throw new CannotVerifyException(
                     "restart not started: the server is standalone, so its clients have no other server to use");

@@ -1,5 +1,6 @@
 package io.matriarch.admin.restart;
 
+import org.jspecify.annotations.Nullable;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.server.client.PeerAnswer;
@@ -34,8 +35,12 @@ public final class RollingRestart {
         /** Requests a leadership transfer from {@code leader} to {@code next}, and returns the response. */
         String handOver(ServerReport leader, ServerReport next) throws IOException;
 
-        /** Sleeps before the next poll. Returns false if the timeout has expired. */
-        boolean await(int attempt) throws InterruptedException;
+        /**
+         * Queries the ensemble until {@code isDone} or the deadline of this wait. Returns the last report; null if no query has completed.
+         * An earlier report cannot replace it, because it may show a server that has since stopped.
+         */
+        @Nullable
+        EnsembleReport poll(Predicate<EnsembleReport> isDone) throws InterruptedException;
     }
 
     /** {@code steps} receives a description of each step. */
@@ -62,7 +67,7 @@ public final class RollingRestart {
             steps.accept("waiting until server " + sid + " is safe to stop: "
                     + SafeToStop.of(before, Objects.requireNonNull(before.server(sid)))
                             .reason());
-            before = pollUntil(report -> isSafe(report, sid));
+            before = Objects.requireNonNullElse(operations.poll(report -> isSafe(report, sid)), before);
         }
         ServerReport server = before.server(sid);
         if (server == null || !isSafe(before, sid)) {
@@ -112,7 +117,7 @@ public final class RollingRestart {
             String answer = operations.handOver(leader, next);
             steps.accept(leader.name() + " was asked to transfer leadership: " + answer);
             if (answer.startsWith(DONE)) {
-                return awaitTransfer(leader);
+                return Objects.requireNonNullElse(awaitTransfer(leader), before);
             } else if (!answer.startsWith(REFUSED)) {
                 return before;
             }
@@ -120,16 +125,19 @@ public final class RollingRestart {
         return before;
     }
 
-    private EnsembleReport awaitTransfer(ServerReport leader) throws InterruptedException {
-        return pollUntil(report -> report.leader() != null
+    private @Nullable EnsembleReport awaitTransfer(ServerReport leader) throws InterruptedException {
+        return operations.poll(report -> report.leader() != null
                 && !Objects.equals(report.leader().sid(), leader.sid())
                 && isSafe(report, Objects.requireNonNull(leader.sid())));
     }
 
     private boolean isBack(ServerReport before) throws InterruptedException {
         long sid = Objects.requireNonNull(before.sid());
-        EnsembleReport after = pollUntil(report -> isBackIn(report, before));
-        if (isBackIn(after, before)) {
+        EnsembleReport after = operations.poll(report -> isBackIn(report, before));
+        if (after == null) {
+            steps.accept("server " + sid + " did not rejoin: it or another server does not respond");
+            return false;
+        } else if (isBackIn(after, before)) {
             ServerReport server = Objects.requireNonNull(after.server(sid));
             steps.accept(
                     "server " + sid + " is serving again in epoch " + server.epoch() + " at zxid " + server.zxid());
@@ -160,13 +168,5 @@ public final class RollingRestart {
         PeerAnswer now = server.standing();
         PeerAnswer then = before.standing();
         return now != null && then != null && now.startedMicros() == then.startedMicros();
-    }
-
-    private EnsembleReport pollUntil(Predicate<EnsembleReport> isDone) throws InterruptedException {
-        EnsembleReport report = operations.query();
-        for (int attempt = 1; !isDone.test(report) && operations.await(attempt); attempt++) {
-            report = operations.query();
-        }
-        return report;
     }
 }

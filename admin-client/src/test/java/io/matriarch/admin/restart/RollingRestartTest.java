@@ -10,6 +10,8 @@ import static io.matriarch.admin.discovery.Reports.synchronizing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.function.Predicate;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
@@ -99,9 +101,13 @@ class RollingRestartTest {
         }
 
         @Override
-        public boolean await(int attempt) {
-            waits++;
-            return attempt < 10;
+        public EnsembleReport poll(Predicate<EnsembleReport> isDone) {
+            EnsembleReport report = query();
+            for (int attempt = 1; attempt < 10 && !isDone.test(report); attempt++) {
+                waits++;
+                report = query();
+            }
+            return report;
         }
     }
 
@@ -238,8 +244,13 @@ class RollingRestartTest {
         }
 
         @Override
-        public boolean await(int attempt) throws InterruptedException {
-            return attempt < 600 && !never.await(50, TimeUnit.MILLISECONDS);
+        public EnsembleReport poll(Predicate<EnsembleReport> isDone) throws InterruptedException {
+            TimeLimit limit = TimeLimit.after(30_000);
+            EnsembleReport report = query();
+            while (!isDone.test(report) && !limit.isOver() && !never.await(50, TimeUnit.MILLISECONDS)) {
+                report = query();
+            }
+            return report;
         }
     }
 }

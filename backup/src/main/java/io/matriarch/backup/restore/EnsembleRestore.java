@@ -1,5 +1,6 @@
 package io.matriarch.backup.restore;
 
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.http.AdminClient;
 import io.matriarch.backup.subtree.ZnodePaths;
 import io.matriarch.core.tree.DataTree;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Replaces the database of a running Matriarch ensemble through the leader's restore command, after saving the current one. */
 final class EnsembleRestore {
     private static final String VERSIONED = "version-2";
+    /** A poll that starts this close to the deadline can miss it although the session is healthy. */
+    private static final int LAST_POLL_MILLIS = 1000;
+
     private static final int POLL_MILLIS = 500;
     private static final long RECENT_MILLIS = 3_600_000;
 
@@ -209,24 +213,23 @@ final class EnsembleRestore {
     }
 
     /** The time by which the ensemble should accept sessions, if a new leader has just started the wait for leases again. */
-    private long sessionDeadlineNanos() {
+    private TimeLimit sessionLimit() {
         long millis = (long) live.network().timeoutMillis() + (waitsForLeases ? longestTimeoutMillis : 0);
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        return TimeLimit.after(millis);
     }
 
     /** The leader responds before the end of a very long wait, and if it loses its quorum during the wait. */
     private void awaitSessions() throws IOException, InterruptedException {
-        long deadline = sessionDeadlineNanos();
+        TimeLimit limit = sessionLimit();
         String problem;
         do {
             try {
-                live.synced();
+                live.synced(limit);
                 return;
             } catch (RestoreException e) {
                 problem = e.getMessage();
             }
-            Thread.sleep(POLL_MILLIS);
-        } while (System.nanoTime() - deadline < 0);
+        } while (limit.pause(POLL_MILLIS));
         output.warn("The ensemble accepts no session yet. " + problem);
     }
 
@@ -239,14 +242,14 @@ final class EnsembleRestore {
     private void awaitOutcome(String reason) throws IOException, InterruptedException {
         output.line("The leader did not confirm the restore (" + reason
                 + "). Checking the ensemble, which accepts no session until old leases have run out.");
-        long deadline =
-                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(live.network().timeoutMillis());
-        long sessionDeadline = sessionDeadlineNanos();
-        boolean hasSession;
-        String state;
+        TimeLimit limit = TimeLimit.after(live.network().timeoutMillis());
+        TimeLimit sessionLimit = sessionLimit();
+        boolean hasSession = false;
+        String state = "";
         do {
+            boolean isLastPoll = sessionLimit.leftMillis() < LAST_POLL_MILLIS;
             try {
-                live.synced();
+                live.synced(sessionLimit);
                 long marker = marker();
                 if (marker != markerBefore && new Zxid(marker).isOfRestored()) {
                     return;
@@ -254,11 +257,10 @@ final class EnsembleRestore {
                 state = "The ensemble shows no sign of it, but the leader may still complete it.";
                 hasSession = true;
             } catch (RestoreException e) {
-                state = e.getMessage();
+                state = hasSession && isLastPoll ? state : e.getMessage();
                 hasSession = false;
             }
-            Thread.sleep(POLL_MILLIS);
-        } while (System.nanoTime() - (hasSession ? deadline : sessionDeadline) < 0);
+        } while ((hasSession ? limit : sessionLimit).pause(POLL_MILLIS));
         throw new RestoreException("The outcome of the restore is unknown. " + state
                 + " Run 'stat /zookeeper' in the shell: the restore took" + " effect if mZxid is no longer "
                 + new Zxid(markerBefore) + ".");

@@ -63,7 +63,9 @@ final class LeaderLocator {
         List<ServerReport> standalone =
                 report.servers().stream().filter(ServerReport::isStandalone).toList();
         ServerReport leader = standalone.isEmpty() ? report.leader() : standalone.get(0);
-        if (leader == null) {
+        if (report.isUnreachable()) {
+            throw new RestoreException("Cannot find the leader of " + live + ": " + report.describeFailures() + ".");
+        } else if (leader == null) {
             throw new RestoreException("Cannot find the leader of " + live
                     + ". List all servers in --servers, and check that" + " 4lw.commands.whitelist includes srvr.");
         }

@@ -1,5 +1,7 @@
 package io.matriarch.backup.restore;
 
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.LeaseWaitProbe;
@@ -85,11 +87,16 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
 
     @Override
     public ZooKeeper synced() throws IOException, InterruptedException {
+        return synced(TimeLimit.after(network.timeoutMillis()));
+    }
+
+    /** Like {@link #synced()}, as part of a wait that has its own deadline. */
+    ZooKeeper synced(TimeLimit limit) throws IOException, InterruptedException {
         String obstacle = network.access().loginObstacle();
         if (obstacle != null) {
             throw new RestoreException(obstacle);
         }
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(network.timeoutMillis());
+        SessionProbe probe = new SessionProbe(network.access(), servers, limit);
         while (true) {
             ZooKeeper open = client;
             if (open == null || open.getState() == ZooKeeper.States.CLOSED) {
@@ -101,23 +108,25 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
                 network.access().authenticate(open);
                 client = open;
             }
-            Code code = sync(open, deadline);
+            Code code = sync(open, limit);
             if (code == Code.OK) {
                 return open;
             } else if (!LiveTree.isLost(code) || open.getState() == ZooKeeper.States.AUTH_FAILED) {
                 throw new RestoreException(
                         this + " rejected the session (" + code + "). Check --auth and --client-configuration.");
-            } else if (System.nanoTime() - deadline >= 0) {
-                throw noSession();
+            } else if (probe.isHopeless(true) || !limit.pause(POLL_MILLIS)) {
+                throw noSession(probe, limit);
             }
-            Thread.sleep(POLL_MILLIS);
         }
     }
 
-    private RestoreException noSession() {
+    private RestoreException noSession(SessionProbe probe, TimeLimit limit) {
+        if (probe.hasTlsMismatch()) {
+            return new RestoreException("No session with " + this + ": " + probe.summary() + ".");
+        }
         String wait = new LeaseWaitProbe(network, servers).find();
         return new RestoreException(
-                "No session with " + this + " after " + DurationUnit.format(network.timeoutMillis())
+                "No session with " + this + " after " + DurationUnit.format(limit.millis())
                         + (wait != null
                                 ? ": " + wait + "."
                                 : ". Check --servers, the TLS settings, and that the servers have a quorum (matriarch ensemble status)."));
@@ -146,10 +155,10 @@ final class LiveEnsemble implements LiveTree.Session, AutoCloseable {
         }
     }
 
-    private static Code sync(ZooKeeper open, long deadlineNanos) {
+    private static Code sync(ZooKeeper open, TimeLimit limit) {
         CompletableFuture<Code> done = new CompletableFuture<>();
         open.sync("/", (code, path, context) -> done.complete(Code.get(code)), null);
-        return done.completeOnTimeout(Code.OPERATIONTIMEOUT, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+        return done.completeOnTimeout(Code.OPERATIONTIMEOUT, limit.leftMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

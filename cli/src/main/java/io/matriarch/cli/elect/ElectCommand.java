@@ -4,6 +4,7 @@ import java.util.Map;
 
 import io.matriarch.cli.contact.AclOption;
 
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
@@ -205,9 +206,6 @@ private AclOption acl = new AclOption();
 
     @Override
     public Integer call() throws InterruptedException {
-        if (System.getProperty("matriarch.log.level") == null) {
-            System.setProperty("matriarch.log.level", "OFF"); // standard output belongs to COMMAND
-        }
         Thread signalled = new Thread(() -> {
             leave();
             // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
@@ -480,6 +478,6 @@ TestEnsemble own = TestEnsemble.start(1);
 
     /** Prints a message, even with --quiet. */
     private void complain(String what) {
-        messages.accept(what);
+        messages.accept(TlsMismatchException.withAdvice(what));
     }
 }

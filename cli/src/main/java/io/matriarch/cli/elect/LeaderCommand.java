@@ -1,5 +1,6 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
@@ -99,12 +100,12 @@ public final class LeaderCommand implements Callable<Integer> {
     }
 
     private LeaderView readFirst(LeaderSession session) throws IOException, KeeperException, InterruptedException {
-        long startNanos = System.nanoTime();
+        TimeLimit limit = TimeLimit.after(timeoutMillis);
         while (true) {
             try {
                 return LeaderView.read(session.client(), path, null);
             } catch (KeeperException.ConnectionLossException e) { // the client pauses between its attempts
-                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) >= timeoutMillis) {
+                if (limit.isOver()) {
                     throw e;
                 }
             }

@@ -1,5 +1,7 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.internal.client.ClientSettings;
 import io.matriarch.candidate.internal.client.ConnectString;
@@ -27,7 +29,6 @@ final class LeaderSession implements AutoCloseable {
 
     private static final long MIN_SESSION_MILLIS = 100;
     private static final long MAX_SESSION_MILLIS = 60_000;
-    private static final long DIAGNOSIS_DELAY_MILLIS = 1000;
 
     private final CommandSpec spec;
     private final String servers;
@@ -40,9 +41,6 @@ final class LeaderSession implements AutoCloseable {
 
     /** Validates the options. Does not connect yet. */
     LeaderSession(CommandSpec spec, ConnectionOptions connection, long timeoutMillis) {
-        if (System.getProperty("matriarch.log.level") == null) {
-            System.setProperty("matriarch.log.level", "OFF");
-        }
         this.spec = spec;
         this.servers = connection.connectStringOr(DEFAULT_SERVERS);
         this.timeoutMillis = timeoutMillis;
@@ -103,18 +101,11 @@ final class LeaderSession implements AutoCloseable {
         ZooKeeper opened = settings.newClient(watcher);
         client = opened;
         access.authenticate(opened);
-        long delayMillis = Math.min(DIAGNOSIS_DELAY_MILLIS, timeoutMillis / 2);
-        if (!connected.await(delayMillis, TimeUnit.MILLISECONDS)) {
-            // ZooKeeper's client only logs why it cannot connect. The probe finds the cause, such as DNS or TLS.
-            AtomicReference<String> cause = new AtomicReference<>("");
-            Thread probe =
-                    new Thread(() -> cause.set(": " + settings.cause(parsed).get()), "leader-session-probe");
-            probe.setDaemon(true);
-            probe.start();
-            if (!connected.await(timeoutMillis - delayMillis, TimeUnit.MILLISECONDS)) {
-                throw new IOException(
-                        "no server of " + servers + " responded within " + timeoutMillis + " ms" + cause.get());
-            }
+        TimeLimit limit = TimeLimit.after(timeoutMillis);
+        SessionProbe probe = SessionProbe.of(access, parsed.addresses(), limit);
+        if (!probe.await(connected, true)) {
+            throw new IOException("no server of " + servers
+                    + (limit.isOver() ? " responded within " + timeoutMillis + " ms: " : " can be used: ") + probe.summary());
         }
         return opened;
     }
@@ -138,10 +129,19 @@ final class LeaderSession implements AutoCloseable {
 
     private void closeClient() {
         ZooKeeper current = client;
+        if (current != null && current.getSessionId() != 0) {
+            end(current);
+        } else if (current != null) {
+            // There is no session to close, and the client would block until its connection attempt ends.
+            Thread closing = new Thread(() -> end(current), "leader-client-close");
+            closing.setDaemon(true);
+            closing.start();
+        }
+    }
+
+    private static void end(ZooKeeper current) {
         try {
-            if (current != null) {
-                current.close();
-            }
+            current.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -3,6 +3,8 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.admin.discovery.LeaderTransfer;
 import java.util.Objects;
 
+import java.util.function.Predicate;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
@@ -139,8 +141,9 @@ public final class RollingRestartCommand implements Callable<Integer> {
             this.template = template;
         }
 
+        /** Synchronized, because a query that has missed its deadline may still be running. */
         @Override
-        public EnsembleReport query() {
+        public synchronized EnsembleReport query() {
             return discovery.report();
         }
 
@@ -162,9 +165,17 @@ public final class RollingRestartCommand implements Callable<Integer> {
         }
 
         @Override
-        public boolean await(int attempt) throws InterruptedException {
-            Thread.sleep(LOOK_AGAIN_MILLIS);
-            return (long) attempt * LOOK_AGAIN_MILLIS < waitMillis;
+        public @Nullable EnsembleReport poll(Predicate<EnsembleReport> isDone) throws InterruptedException {
+            TimeLimit limit = TimeLimit.after(waitMillis);
+            EnsembleReport report = null;
+            try {
+                do {
+                    report = limit.call(this::query);
+                } while (!isDone.test(report) && limit.pause(LOOK_AGAIN_MILLIS));
+            } catch (IOException timedOut) {
+                // The previous report shows what was still missing.
+            }
+            return report;
         }
     }
 }

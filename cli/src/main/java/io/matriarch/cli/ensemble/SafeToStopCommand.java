@@ -47,7 +47,7 @@ public final class SafeToStopCommand implements Callable<Integer> {
             return unknown(String.valueOf(e.getMessage()));
         }
         if (ensemble.isUnreachable()) {
-            return unknown("no server responded");
+            return unknown("no server responded: " + ensemble.describeFailures());
         } else if (ensemble.isStandalone()) {
             spec.commandLine()
                     .getOut()

@@ -60,10 +60,6 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (System.getProperty("matriarch.log.level") == null) {
-            // Silence the client library's log. The command reports all relevant errors.
-            System.setProperty("matriarch.log.level", "OFF");
-        }
         if (System.getProperty(EXTRA_BUFFER) == null) {
             // The client rejects larger data in a response, although the servers may have a higher jute.maxbuffer.
             System.setProperty(EXTRA_BUFFER, Integer.toString(Network.MAX_LENGTH_BYTES));

@@ -1,5 +1,11 @@
 package io.matriarch.cli.shell;
 
+import org.apache.zookeeper.client.ConnectStringParser;
+import java.net.InetSocketAddress;
+import java.util.List;
+import io.matriarch.admin.connection.TlsMismatchException;
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.wire.text.Hex;
@@ -20,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The shell's current ZooKeeper session. {@link #connect} replaces it with a new one. */
 final class Session implements AutoCloseable {
-    /** Connecting fails after this time if no server is listening, unless the user passed {@code --wait}. */
-    private static final int FIRST_LOOK_MILLIS = 1_000;
-
     private final Screen screen;
     private final ConnectOptions terms;
     private String servers;
@@ -99,7 +102,7 @@ final class Session implements AutoCloseable {
             throw ShellException.failed("AUTHFAILED", obstacle);
         }
         CountDownLatch connected = new CountDownLatch(1);
-        ServerProbe addresses = ServerProbe.of(hosts, terms.access);
+        List<InetSocketAddress> addresses = parse(hosts);
         BatchClient opening;
         try {
             opening = BatchClient.open(
@@ -113,16 +116,31 @@ final class Session implements AutoCloseable {
         }
         terms.access.authenticate(opening);
         zooKeeper = opening;
-        boolean isOpen = connected.await(Math.min(FIRST_LOOK_MILLIS, terms.waitMillis), TimeUnit.MILLISECONDS);
-        int left = terms.waitMillis - FIRST_LOOK_MILLIS;
-        if (!isOpen && left > 0 && (terms.isPatient || addresses.isAnyListening())) {
-            isOpen = connected.await(left, TimeUnit.MILLISECONDS);
-        }
-        if (!isOpen) {
+        SessionProbe probe = SessionProbe.of(terms.access, addresses, TimeLimit.after(terms.waitMillis));
+        if (!probe.await(connected, terms.isPatient)) {
             close();
-            throw ShellException.failed("CANNOT_CONNECT", addresses.whyNot());
+            String advice = probe.hasTlsMismatch()
+                    ? TlsMismatchException.ADVICE
+                    : "Check --servers host:port[,…], and that the servers are running and have a quorum";
+            throw ShellException.failed(
+                    "CANNOT_CONNECT",
+                    "Cannot open a session with " + hosts + ":\n  " + String.join("\n  ", probe.findings()) + "\n" + advice + ".");
         }
         requireLogin(opening);
+    }
+
+    /** Parses {@code host[:port][,…][/chroot]}. */
+    private static List<InetSocketAddress> parse(String hosts) throws ShellException {
+        try {
+            List<InetSocketAddress> addresses = new ConnectStringParser(hosts).getServerAddresses();
+            if (addresses.isEmpty()) {
+                throw new IllegalArgumentException("it names no server");
+            }
+            return addresses;
+        } catch (IllegalArgumentException e) {
+            throw ShellException.usage("'" + hosts + "' is not a valid server list (" + e.getMessage()
+                    + "); expected host:port[,host:port…][/chroot]");
+        }
     }
 
     /** Sends a request to detect rejected credentials, which the client reports only by closing the session. */

@@ -98,10 +98,6 @@ public final class ShellCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (System.getProperty("matriarch.log.level") == null) {
-            // Silence the client library's log. The commands report all relevant errors.
-            System.setProperty("matriarch.log.level", "OFF");
-        }
         requirePositive("--timeout", timeoutMillis);
         requirePositive("--wait", waitMillis == null ? DEFAULT_WAIT_MILLIS : waitMillis);
         PrintWriter out = spec.commandLine().getOut();

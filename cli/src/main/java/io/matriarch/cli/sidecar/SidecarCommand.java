@@ -2,6 +2,7 @@ package io.matriarch.cli.sidecar;
 
 import io.matriarch.cli.contact.AclOption;
 
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.metrics.MetricsEndpoint;
@@ -88,9 +89,6 @@ private AclOption acl = new AclOption();
 
     @Override
     public Integer call() throws InterruptedException {
-        if (System.getProperty("matriarch.log.level") == null) {
-            System.setProperty("matriarch.log.level", "OFF");
-        }
         if (maxConnections < 1) {
             throw usageError("Invalid --max-connections " + maxConnections + ": expected 1 or more.");
         }
@@ -172,6 +170,6 @@ private AclOption acl = new AclOption();
     }
 
     private void say(String what) {
-        spec.commandLine().getErr().println("matriarch sidecar: " + what);
+        spec.commandLine().getErr().println("matriarch sidecar: " + TlsMismatchException.withAdvice(what));
     }
 }

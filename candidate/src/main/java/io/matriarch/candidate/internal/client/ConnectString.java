@@ -80,24 +80,30 @@ public final class ConnectString {
                 addresses.stream().limit(MAX_PROBED).map(this::diagnoseAddress).toList());
     }
 
+    private Socket connect(InetSocketAddress address) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.setSoTimeout(TlsHandshake.isWanted(settings) ? TlsDiagnosis.TIMEOUT_MILLIS : TIMEOUT_MILLIS);
+            socket.connect(address, TIMEOUT_MILLIS);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
     private String diagnoseAddress(InetSocketAddress named) {
         String address = named.getHostString() + ":" + named.getPort();
         InetSocketAddress resolved = new InetSocketAddress(named.getHostString(), named.getPort());
         if (resolved.isUnresolved()) {
             return "the host name " + named.getHostString() + " cannot be resolved";
         }
-        try (Socket socket = new Socket()) {
-            socket.connect(resolved, TIMEOUT_MILLIS);
-            if (TlsHandshake.isWanted(settings)) {
-                // Compat: ZooKeeper's client checks the certificate against the name that an IP address resolves to.
-                String why = TlsHandshake.whyNot(socket, resolved.getHostName(), settings);
-                return address
-                        + (why == null
-                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)"
-                                : ": " + why);
-            }
-            return address
-                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore? is TLS on one side only?)";
+        try {
+            connect(resolved).close();
+            String mismatch = new TlsDiagnosis(() -> connect(resolved), settings).sessionMismatch(named.getHostString());
+            return mismatch != null
+                    ? address + " has a " + mismatch
+                    : address + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {
