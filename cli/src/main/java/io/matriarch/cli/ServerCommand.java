@@ -81,7 +81,7 @@ final class ServerCommand implements Callable<Integer> {
                 ConfigSource.of(conf),
                 heap != null ? heap : HeapLocator.forCheck(conf),
                 options.load(connection),
-                options.progress());
+                options.progress()).withCommands(conf, true, connection);
         if (isJson) {
             out.println(CheckJson.of(check));
             out.flush();

@@ -87,7 +87,7 @@ public final class AdoptCommand implements Callable<Integer> {
         Adoption adoption;
         try {
             adoption =
-                    Adoption.of(directory, root, script, options.heap(), options.load(connection), options.progress());
+                    Adoption.of(directory, root, script, options.heap(), options.load(connection), connection, options.progress());
         } catch (NoInstallationException e) {
             spec.commandLine().getErr().println("matriarch adopt: " + e.getMessage());
             return ExitCode.USAGE;

@@ -1,5 +1,7 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.check.EnsembleCommandLines;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.ClientLoad;
 import io.matriarch.cli.check.ConfigSource;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param check the result of {@code server --check} with the same files and options
  * @param script Matriarch's zkServer.sh, which replaces ZooKeeper's; null if it is not installed
  * @param files null if the configuration is invalid, so that the data directories are unknown
+ * @param connection the options that the printed commands repeat
  */
 record Adoption(
         Installation installation,
@@ -42,7 +45,8 @@ record Adoption(
         @Nullable Release release,
         ServerCheck check,
         @Nullable Path script,
-        @Nullable StoredFiles files) {
+        @Nullable StoredFiles files,
+        ConnectionOptions connection) {
 
     /**
      * Inspects the installation in {@code directory}.
@@ -57,6 +61,7 @@ record Adoption(
             @Nullable Path script,
             @Nullable ServerHeap heap,
             ClientLoad load,
+            ConnectionOptions connection,
             Progress progress)
             throws NoInstallationException {
         Installation installation = Installation.in(directory);
@@ -86,7 +91,12 @@ record Adoption(
                             Stream.ofNullable(release.obstacle()).toList()));
         }
         StoredFiles files = check.config().config().map(StoredFiles::of).orElse(null);
-        return new Adoption(installation, around, running, release, check, script, files);
+        check = check.withCommands(zooCfg, !installation.isContainer(), connection);
+        return new Adoption(installation, around, running, release, check, script, files, connection);
+    }
+
+    EnsembleCommandLines commands(ServerConfig config) {
+        return new EnsembleCommandLines(config, installation.zooCfg(), !installation.isContainer(), connection);
     }
 
     private static JvmOptions optionsOf(@Nullable RunningServer running, SystemSetup around) {
@@ -125,6 +135,7 @@ record Adoption(
     /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     List<String> differences() {
         List<String> differences = new ArrayList<>(check.findings(Status.WARNING));
+        differences.addAll(check.dataWarnings());
         differences.addAll(check.load().errors());
         for (String job : around.cronJobs()) {
             differences.add(job + " is a cron job that purges ZooKeeper's files; remove it and set"

@@ -1,5 +1,7 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.terminal.ShellLines;
+import io.matriarch.wire.text.ShellWords;
 import io.matriarch.cli.check.CheckText;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.server.DryStart;
@@ -114,7 +116,9 @@ final class AdoptionText {
         }
         text.limits(check);
         text.title("For the effect of each setting, run:");
-        out.println("  matriarch server --check " + adoption.installation().zooCfg());
+        List<String> words = new ArrayList<>(List.of(adoption.installation().zooCfg().toString()));
+        words.addAll(adoption.connection().arguments());
+        out.println("  matriarch server --check " + ShellWords.line(words));
     }
 
     private void steps(List<MigrationSteps.Step> steps) {

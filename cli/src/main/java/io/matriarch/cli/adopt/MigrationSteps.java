@@ -1,5 +1,6 @@
 package io.matriarch.cli.adopt;
 
+import io.matriarch.cli.check.EnsembleCommandLines;
 import io.matriarch.cli.check.ServerHeap;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -24,6 +25,7 @@ final class MigrationSteps {
     private final ServerConfig config;
     private final String zooCfg;
     private final boolean isAlone;
+    private final EnsembleCommandLines commands;
 
     /** Requires a valid configuration. */
     MigrationSteps(Adoption adoption, ServerConfig config) {
@@ -31,6 +33,7 @@ final class MigrationSteps {
         this.config = config;
         this.zooCfg = ShellWords.quoted(adoption.installation().zooCfg().toString());
         this.isAlone = config.isStandalone();
+        this.commands = adoption.commands(config);
     }
 
     /**
@@ -44,11 +47,16 @@ final class MigrationSteps {
     /** Returns the steps to migrate from ZooKeeper to Matriarch. */
     List<Step> migration() {
         List<Step> steps = new ArrayList<>();
+        if (commands.lacksTlsSettings()) {
+            steps.add(new Step(
+                    "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
+                            + " the TLS settings to the commands below.", null));
+        }
         if (!isAlone) {
             steps.add(new Step("Find the leader, and migrate that server last.", status()));
             steps.add(new Step(
                     "Check that the ensemble keeps its quorum without this server.",
-                    withServers("matriarch ensemble safe-to-stop " + config.self())));
+                    commands.of("safe-to-stop " + config.self())));
         }
         if (adoption.check().heap().source().equals(ServerHeap.OPTION)) {
             steps.add(new Step(
@@ -86,43 +94,19 @@ final class MigrationSteps {
     /** With TLS or SASL between servers, the command needs this server's configuration and security options. */
     private Step verify() {
         String what = "After the last server, verify that all servers have the same data";
-        String command = "matriarch ensemble verify --full";
-        if (config.quorumTls().isEmpty() && config.quorumSasl().isEmpty()) {
-            return new Step(what + ".", withServers(command));
+        if (!commands.verifiesAsServer()) {
+            return new Step(what + ".", commands.verify());
         }
         String flags =
                 adoption.flags().stream().filter(SECURITY_OPTION.asPredicate()).collect(Collectors.joining(" "));
         return new Step(
                 what + ". Run this where the server's keys and passwords are readable"
                         + (flags.contains("=***") ? ", replacing *** with the real values." : "."),
-                (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + command + " --config " + zooCfg
-                        + (namesAllClientPorts() ? "" : " --servers HOST:PORT,..."));
+                (flags.isEmpty() ? "" : "JVMFLAGS=" + ShellWords.quoted(flags) + " ") + commands.verify());
     }
 
     private String status() {
-        return withServers("matriarch ensemble status");
-    }
-
-    /** Adds the server addresses to {@code command}, or a placeholder if zoo.cfg does not give all client addresses. */
-    private String withServers(String command) {
-        HostPort client = config.clientAddress().orElse(null);
-        if (isAlone && client != null) {
-            String host = client.host().equals("0.0.0.0") ? "localhost" : client.host();
-            return command + " --servers " + new HostPort(host, client.port());
-        }
-        boolean isKnown = !adoption.installation().isContainer() && namesAllClientPorts();
-        return command + (isKnown ? " --config " + zooCfg : " --servers HOST:PORT,...");
-    }
-
-    /** Assumes that a server line without a client port uses this server's port. That fails if several servers share a host. */
-    private boolean namesAllClientPorts() {
-        int ownPort = config.clientAddress().map(HostPort::port).orElse(0);
-        Set<HostPort> addresses = new HashSet<>();
-        for (MemberConfig member : config.members()) {
-            HostPort client = member.client();
-            addresses.add(new HostPort(member.host(), client == null ? ownPort : client.port()));
-        }
-        return addresses.size() == config.members().size() && ownPort != 0;
+        return commands.of("status");
     }
 
     private String untilEnd() {

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.cli.terminal.ShellLines;
 import io.matriarch.admin.report.WordWrap;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.Columns;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 /** Prints a {@link ServerCheck} as text: first whether the server would start, then errors and warnings, then the other settings. */
 public final class CheckText {
+    private static final int COMMAND_COLUMNS = 74;
     private static final int MOST_COLUMNS = 80;
     /** The column in which the explanation of a setting starts. The next constant is the same for ports and directories. */
     private static final int MEANING_COLUMN = 38;
@@ -117,6 +119,11 @@ public final class CheckText {
                 }
                 if (result.details().isEmpty() || (status != Status.PASSED && status != Status.UNKNOWN)) {
                     ids.add(restriction.id());
+                } else if (result.details().get(0).startsWith("run matriarch ")) {
+                    // A wrapped command could not be pasted into a shell.
+                    beside(restriction.id(), CheckJson.nameOf(status) + "; run");
+                    ShellLines.of(result.details().get(0).substring("run ".length()), COMMAND_COLUMNS)
+                            .forEach(line -> out.println("      " + line));
                 } else {
                     beside(restriction.id(), CheckJson.nameOf(status) + "; " + String.join("; ", result.details()));
                 }

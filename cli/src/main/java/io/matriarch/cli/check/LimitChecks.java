@@ -165,7 +165,10 @@ final class LimitChecks {
 
     private LimitResult adminAccess() {
         TreeFacts loaded = trial.tree();
-        if (loaded != null && loaded.adminDenial() != null) {
+        if (config.get(AdminKeys.TRUST_CLIENT_CA)) {
+            // The operator has chosen this, so no script of a ZooKeeper installation is surprised.
+            return LimitResult.of(Status.PASSED, "callers are identified by their certificates");
+        } else if (loaded != null && loaded.adminDenial() != null) {
             return LimitResult.of(
                     Status.WARNING, "Some admin commands need credentials, because " + loaded.adminDenial());
         }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.terminal.ProgressLine;
@@ -35,13 +36,15 @@ import org.jspecify.annotations.Nullable;
  * @param heap the heap from which the limits were computed
  * @param load the load of the running servers
  * @param limits the result for every restriction, in the order of their declaration
+ * @param dataWarnings the findings in the stored data that belong to no restriction
  */
 public record ServerCheck(
         ConfigCheck config,
         @Nullable DryStart start,
         ServerHeap heap,
         ClientLoad load,
-        Map<Restriction, LimitResult> limits) {
+        Map<Restriction, LimitResult> limits,
+        List<String> dataWarnings) {
     /**
      * A port that the server listens on.
      * @param address the host and port; the host is 0.0.0.0 for all addresses
@@ -64,7 +67,7 @@ public record ServerCheck(
         ConfigCheck read = source.read(refusals::put);
         ServerConfig config = read.config().orElse(null);
         if (config == null) {
-            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)));
+            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)), List.of());
         }
         TrialLoad trial = TrialLoad.of(
                 source,
@@ -73,7 +76,8 @@ public record ServerCheck(
                 records -> progress.show(() -> "Loading the database: " + records + " znodes and transactions"));
         progress.clear();
         LimitChecks checks = new LimitChecks(config, trial, heap, load, HostnameForecast.of(config));
-        return new ServerCheck(read, trial.start(), heap, load, testAll(checks::test));
+        TreeFacts tree = trial.tree();
+        return new ServerCheck(read, trial.start(), heap, load, testAll(checks::test), tree == null ? List.of() : tree.aclWarnings());
     }
 
     private static Map<Restriction, LimitResult> testAll(Function<Restriction, LimitResult> test) {
@@ -93,7 +97,16 @@ public record ServerCheck(
     /** Returns a copy with a result that the caller has determined. */
     public ServerCheck with(Restriction restriction, LimitResult result) {
         return new ServerCheck(
-                config, start, heap, load, testAll(each -> each == restriction ? result : limits.get(each)));
+                config, start, heap, load, testAll(each -> each == restriction ? result : limits.get(each)), dataWarnings);
+    }
+
+    /** Returns a copy whose advice has a complete command. See {@link EnsembleCommandLines} for the parameters. */
+    public ServerCheck withCommands(Path zooCfg, boolean isFileUsable, ConnectionOptions connection) {
+        return config.config()
+                .filter(valid -> !valid.isStandalone())
+                .map(valid -> new EnsembleCommandLines(valid, zooCfg, isFileUsable, connection))
+                .map(commands -> with(Restriction.DIFFERENT_DATA, LimitResult.unknown("run " + commands.verify())))
+                .orElse(this);
     }
 
     /** Returns the details of the results with this status, each followed by the ID of its restriction. */
@@ -132,7 +145,7 @@ public record ServerCheck(
 
     /** Returns the warnings that belong to no line of the configuration. */
     public List<String> warnings() {
-        return Stream.of(findings(Status.EXCEEDED), findings(Status.WARNING), load.errors(), config.warnings())
+        return Stream.of(findings(Status.EXCEEDED), findings(Status.WARNING), dataWarnings, load.errors(), config.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.wire.Acl;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
@@ -27,15 +28,21 @@ record TreeFacts(
         long listingBytes,
         int meanPathLength,
         List<String> sequenceWarnings,
+        List<String> aclWarnings,
         @Nullable String adminDenial) {
     static TreeFacts of(ServerConfig config, DataTree tree) {
         Znode root = Objects.requireNonNull(tree.find("/"));
         String listing = "getChildren of /";
         long listingBytes = root.childNamesBytes();
         long pathLengths = listingBytes;
+        long emptyIds = hasEmptyId(root) ? 1 : 0;
+        Znode example = root;
         try (TreeView view = tree.view()) {
             for (Iterator<Znode> nodes = view.below(root, true); nodes.hasNext(); ) {
                 Znode node = nodes.next();
+                if (hasEmptyId(node) && emptyIds++ == 0) {
+                    example = node;
+                }
                 long bytes = node.childNamesBytes();
                 if (bytes > 0) {
                     pathLengths +=
@@ -63,6 +70,22 @@ record TreeFacts(
                 listingBytes,
                 (int) (pathLengths / tree.nodeCount()),
                 SequenceMonitor.warningsFor(tree),
+                emptyIds == 0 ? List.of() : List.of(emptyIdWarning(emptyIds, example)),
                 AdminPort.whyRestricted(config, tree));
+    }
+
+    private static boolean hasEmptyId(Znode node) {
+        for (Acl entry : node.acl()) {
+            if ("x509".equals(entry.id().scheme()) && Objects.toString(entry.id().id(), "").isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String emptyIdWarning(long count, Znode example) {
+        return (count == 1 ? "The ACL of " + example.path() + " has" : "The ACLs of " + count + " znodes, such as " + example.path() + ", have")
+                + " the empty x509 ID, which matches every certificate without a subject. Set matriarch.x509.emptyIdentity=true"
+                + " while older servers run, and follow the steps in docs/security.md#certificates-without-a-subject.";
     }
 }

@@ -2,6 +2,7 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.terminal.ShellLines;
 import io.matriarch.backup.archive.ApacheDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;

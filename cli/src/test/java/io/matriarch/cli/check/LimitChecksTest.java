@@ -3,6 +3,8 @@ package io.matriarch.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Acl;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
@@ -356,6 +358,15 @@ class LimitChecksTest {
         expect(restriction, expected);
     }
 
+    @Test
+    void aclWithTheEmptyCertificateId_isReportedWithTheUpgradeStep() throws IOException {
+        nodes.add(new NodeRecord("/billing", Bytes.EMPTY, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        nodes.add(new NodeRecord("/ann", Bytes.EMPTY, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        save(Map.of(1L, List.of(new Acl(31, new Id("x509", ""))), 2L, List.of(new Acl(31, new Id("x509", "CN=ann")))));
+        assertThat(String.join("\n", check().warnings()))
+                .contains("The ACL of /billing", "security.md#certificates-without-a-subject");
+    }
+
     /** Also asserts that only a refusal changes the exit code. */
     private LimitResult expect(Restriction restriction, Status status) throws IOException {
         ServerCheck check = check();
@@ -400,8 +411,12 @@ class LimitChecksTest {
     }
 
     private void save() throws IOException {
+        save(Map.of());
+    }
+
+    private void save(Map<Long, List<Acl>> acls) throws IOException {
         Iterator<SnapshotPiece> pieces = List.<SnapshotPiece>of(
-                        new SnapshotPiece.Tables(sessions, Map.of()),
+                        new SnapshotPiece.Tables(sessions, acls),
                         new SnapshotPiece.Nodes(nodes),
                         SnapshotPiece.End.BARE)
                 .iterator();

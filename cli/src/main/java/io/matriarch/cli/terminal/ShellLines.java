@@ -1,4 +1,4 @@
-package io.matriarch.cli.adopt;
+package io.matriarch.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Wraps a shell command into several lines that can still be pasted into a shell. */
-final class ShellLines {
+public final class ShellLines {
     /** Matches one shell word. Single-quoted parts may contain spaces. */
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
@@ -16,7 +16,7 @@ final class ShellLines {
     private ShellLines() {}
 
     /** Returns lines of at most {@code width} characters, unless a word is longer. All but the last end in a backslash. */
-    static List<String> of(String command, int width) {
+    public static List<String> of(String command, int width) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
         Matcher word = WORD.matcher(command);

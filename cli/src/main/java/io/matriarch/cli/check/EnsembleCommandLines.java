@@ -1,0 +1,155 @@
+package io.matriarch.cli.check;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.contact.ScriptContexts;
+import io.matriarch.server.config.ClientTlsSettings;
+import io.matriarch.wire.election.HostPort;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.text.ShellWords;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the {@code matriarch ensemble} commands that {@code adopt} and {@code server --check} print, with the options to run them. */
+public final class EnsembleCommandLines {
+    private static final String PLACEHOLDER = " --servers HOST:PORT,...";
+
+    private final ServerConfig config;
+    private final Path zooCfg;
+    private final boolean isFileUsable;
+    private final List<String> clientOptions;
+    private final @Nullable String servers;
+    private final @Nullable Context context;
+    private final boolean usesTls;
+
+    /**
+     * Uses the options of the running command. If it has no client options, it uses the context next to {@code zooCfg}.
+     *
+     * @param isFileUsable false if {@code zooCfg} and its addresses exist only in a container
+     * @throws IllegalArgumentException if an option is invalid
+     */
+    public EnsembleCommandLines(ServerConfig config, Path zooCfg, boolean isFileUsable, ConnectionOptions connection) {
+        this.config = config;
+        this.zooCfg = zooCfg;
+        this.isFileUsable = isFileUsable;
+        this.servers = connection.ownConnectString();
+        this.clientOptions = new ArrayList<>(connection.client().arguments());
+        Context local = clientOptions.isEmpty() && servers == null ? localContext(zooCfg) : null;
+        this.context = local != null ? local : connection.context();
+        this.usesTls = config.clientAddress().isEmpty() || (!clientOptions.isEmpty() && isSecure(connection));
+        if (local != null) {
+            clientOptions.addAll(List.of("--context", local.file().toString()));
+        }
+    }
+
+    private static @Nullable Context localContext(Path zooCfg) {
+        Path file = ScriptContexts.fileNextTo(zooCfg);
+        try {
+            return file == null ? null : Context.read(file);
+        } catch (IllegalArgumentException e) {
+            // The server does not depend on this file.
+            return null;
+        }
+    }
+
+    private static boolean isSecure(ConnectionOptions connection) {
+        try {
+            return connection.client().access().isSecure();
+        } catch (IllegalArgumentException e) {
+            // Another user may run the printed commands, and be able to read the keys.
+            return true;
+        }
+    }
+
+    /** Returns whether the server accepts only TLS clients, and the commands have no settings for that. */
+    public boolean lacksTlsSettings() {
+        return usesTls && clientOptions.isEmpty();
+    }
+
+    /** Returns the command line for a subcommand that uses only client ports. */
+    public String of(String subcommand) {
+        return line(subcommand, addressOptions());
+    }
+
+    /** Returns whether {@link #verify} takes the TLS or SASL settings for the quorum port from the server's files. */
+    public boolean verifiesAsServer() {
+        return (config.quorumTls().isPresent() || config.quorumSasl().isPresent()) && !hasQuorumIdentity();
+    }
+
+    /** Returns the command line that compares the data of all servers. */
+    public String verify() {
+        String addresses = addressOptions();
+        if (verifiesAsServer() && !addresses.equals(configOption())) {
+            // With --config, the addresses in the file would replace those of the context.
+            String listed = context == null || !addresses.isEmpty()
+                    ? addresses
+                    : serversOption(context.addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+            addresses = configOption() + listed;
+        }
+        return line("verify --full", addresses);
+    }
+
+    private boolean hasQuorumIdentity() {
+        try {
+            return context != null && !context.quorumSettings().isEmpty();
+        } catch (IllegalArgumentException unreadable) {
+            return false;
+        }
+    }
+
+    private String line(String subcommand, String addresses) {
+        return ("matriarch ensemble " + subcommand + addresses + " " + ShellWords.line(clientOptions)).strip();
+    }
+
+    private String addressOptions() {
+        if (servers == null && context != null && context.servers() != null) {
+            return "";
+        } else if (!config.isStandalone() && isFileUsable && namesAllClientPorts()) {
+            return configOption();
+        } else if (servers != null) {
+            return serversOption(servers);
+        }
+        HostPort own = ownAddress().orElse(null);
+        if (!config.isStandalone() || own == null) {
+            return PLACEHOLDER;
+        }
+        // A server's certificate rarely names localhost.
+        String anyHost = usesTls ? "HOST" : "localhost";
+        return serversOption(new HostPort(own.host().equals("0.0.0.0") ? anyHost : own.host(), own.port()).toString());
+    }
+
+    private String configOption() {
+        return " --config " + ShellWords.quoted(zooCfg);
+    }
+
+    private static String serversOption(String addresses) {
+        return " --servers " + ShellWords.quoted(addresses);
+    }
+
+    private Optional<HostPort> secureAddress() {
+        return usesTls ? config.clientTls().map(ClientTlsSettings::address) : Optional.empty();
+    }
+
+    private Optional<HostPort> ownAddress() {
+        return secureAddress().or(config::clientAddress);
+    }
+
+    /** Assumes that a server line without a client port uses this server's port. That fails if several servers share a host. */
+    private boolean namesAllClientPorts() {
+        int ownPort = ownAddress().map(HostPort::port).orElse(0);
+        Set<HostPort> addresses = new HashSet<>();
+        for (MemberConfig member : config.members()) {
+            HostPort client = secureAddress().isPresent() ? null : member.client();
+            addresses.add(new HostPort(member.host(), client == null ? ownPort : client.port()));
+        }
+        return addresses.size() == config.members().size() && ownPort != 0;
+    }
+}
