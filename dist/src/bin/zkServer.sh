@@ -7,6 +7,22 @@ ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 
 # --- configuration -----------------------------------------------------------------------------------------------------
+# Remove --context from the arguments, wherever it is.
+previous=
+for word in "$@"; do
+    shift
+    case $previous:$word in
+        --context:*) MATRIARCH_CONTEXT=$word ;;
+        *:--context=*) MATRIARCH_CONTEXT=${word#*=} ;;
+        *:--context) ;;
+        *) set -- "$@" "$word" ;;
+    esac
+    previous=$word
+done
+if [ "$previous" = --context ]; then
+    echo "$0: --context needs the name or path of a context" >&2
+    exit 1
+fi
 case ${2:-} in
     '') ;;
     */*) ZOOCFG=$2 ;;
@@ -118,6 +134,10 @@ enter_server_directory() {
     [ -n "$found" ] && [ "$found" != "$(pwd -P)" ] || return
     case $ZOOCFG in /*) ;; *) ZOOCFG=$PWD/$ZOOCFG ;; esac
     case $MATRIARCH_CLASSPATH in /*) ;; *) MATRIARCH_CLASSPATH=$PWD/$MATRIARCH_CLASSPATH ;; esac
+    case ${MATRIARCH_CONTEXT:-none} in
+        /* | none) ;;
+        *) [ ! -e "$MATRIARCH_CONTEXT" ] || MATRIARCH_CONTEXT=$PWD/$MATRIARCH_CONTEXT ;;
+    esac
     cd "$found" || exit 1
 }
 # as_seen_by /proc/PID PATH
@@ -235,12 +255,13 @@ status() {
     for word in $SERVER_JVMFLAGS; do
         case $word in -Dzookeeper.* | -Djavax.net.* | -Djava.net.*) flags="$flags $word" ;; esac
     done
-    # By default, FourLetterWordMain offers only TLS 1.2.
-    mode=$(JVMFLAGS="-Dzookeeper.ssl.protocol=TLS $flags $CLIENT_JVMFLAGS ${JVMFLAGS:-}" \
-        MATRIARCH_MAIN=org.apache.zookeeper.client.FourLetterWordMain \
-        "$ZOOBINDIR/matriarch" ask "$host" "$port" srvr "$ssl" 2> /dev/null | grep Mode)
+    export MATRIARCH_CONTEXT MATRIARCH_ZOO_CFG="$ZOOCFG"
+    response=$(JVMFLAGS="$flags $CLIENT_JVMFLAGS ${JVMFLAGS:-}" MATRIARCH_MAIN=io.matriarch.dist.internal.LocalStatus \
+        "$ZOOBINDIR/matriarch" ask "$host" "$port" "$ssl" 2> /dev/null)
+    mode=$(printf '%s\n' "$response" | grep ^Mode)
     if [ -z "$mode" ]; then
-        [ "$ssl" = false ] || echo "Set the client's TLS options in CLIENT_JVMFLAGS, such as -Dzookeeper.ssl.trustStore.location=..."
+        printf '%s\n' "$response" | sed -n 's/^Problem: //p' >&2
+        [ "$ssl" = false ] || echo "Set the client's TLS options in CLIENT_JVMFLAGS, or select a context with --context."
         echo "Error contacting service. It is probably not running."
         exit 1
     fi

@@ -1,18 +1,123 @@
 package org.apache.zookeeper;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import java.util.concurrent.CountDownLatch;
+import java.nio.file.Path;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.cli.contact.ScriptContexts;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.shell.ZkCliExtensions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** ZooKeeper's shell with the additional commands and command names of {@code matriarch shell}. */
+/** ZooKeeper's shell with contexts, and with the additional commands and command names of {@code matriarch shell}. */
 final class ExtendedZooKeeperMain extends ZooKeeperMain {
-    ExtendedZooKeeperMain(String[] arguments) throws IOException, InterruptedException {
-        super(arguments);
+    private static final int DIAGNOSIS_MILLIS = 5000;
+
+    private final ScriptContexts contexts;
+    private boolean isDiagnosed;
+
+    /** Does what the superclass's constructor for arguments does. That one would connect before the context is known. */
+    ExtendedZooKeeperMain(String[] arguments, ScriptContexts contexts, @Nullable Context context)
+            throws IOException, InterruptedException {
+        super(noClient());
+        this.contexts = contexts;
+        cl.parseOptions(arguments);
+        System.out.println("Connecting to " + cl.getOption("server"));
+        connect(cl.getOption("server"), context);
+    }
+
+    @SuppressWarnings("NullAway") // the superclass accepts null, although this package is marked otherwise
+    private static ZooKeeper noClient() {
+        return null;
+    }
+
+    /** The credentials of a default context do not follow the command {@code connect} to other servers. */
+    @Override
+    protected void connectToZK(String servers) throws IOException, InterruptedException {
+        connect(servers, contexts.select(servers));
+    }
+
+    private void connect(String servers, @Nullable Context context) throws IOException, InterruptedException {
+        isDiagnosed = false;
+        try {
+            if (context == null) {
+                super.connectToZK(servers);
+            } else {
+                String file = cl.getOption("client-configuration");
+                open(servers, ZkCli.exitIfInvalid(() -> ScriptContexts.sessionAccess(context, file == null ? null : Path.of(file))));
+            }
+        } catch (IOException e) {
+            reportTlsMismatch();
+            throw e;
+        }
+    }
+
+    /** Compat: connects with the options and the output of the superclass, which takes settings only from a file. */
+    private void open(String servers, ClientAccess access) throws IOException, InterruptedException {
+        if (zk != null) {
+            zk.close();
+        }
+        host = servers;
+        CountDownLatch connected = new CountDownLatch(1);
+        Watcher watcher = event -> {
+            if (getPrintWatches()) {
+                printMessage("WATCHER::");
+                printMessage(event.toString());
+            }
+            if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
+                connected.countDown();
+            }
+        };
+        int timeoutMillis = Integer.parseInt(cl.getOption("timeout"));
+        zk = new ZooKeeperAdmin(servers, timeoutMillis, watcher, cl.getOption("readonly") != null, access.settings());
+        access.authenticate(zk);
+        if (cl.getOption("waitforconnection") != null && !probe(timeoutMillis).await(connected, true)) {
+            zk.close();
+            throw new IOException(new KeeperException.ConnectionLossException());
+        }
+    }
+
+    private SessionProbe probe(int millis) {
+        return SessionProbe.of(
+                new ClientAccess(zk.getClientConfig(), List.of()),
+                new ConnectStringParser(host).getServerAddresses(),
+                TimeLimit.after(millis));
+    }
+
+    /** Deviation: zkCli reports wrong TLS settings only as a connection loss. */
+    private void reportTlsMismatch() throws InterruptedException {
+        if (isDiagnosed || zk == null || zk.getSessionId() != 0) {
+            return;
+        }
+        isDiagnosed = true;
+        SessionProbe probe = probe(DIAGNOSIS_MILLIS);
+        probe.probeAll();
+        if (probe.hasTlsMismatch()) {
+            System.err.println(probe.summary() + ".");
+        }
     }
 
     @Override
     protected boolean processCmd(MyCommandOptions command) throws IOException, InterruptedException {
+        boolean hasFailed = true;
+        try {
+            boolean isWatching = dispatch(command);
+            hasFailed = exitCode != 0;
+            return isWatching;
+        } finally {
+            if (hasFailed) {
+                reportTlsMismatch();
+            }
+        }
+    }
+
+    private boolean dispatch(MyCommandOptions command) throws IOException, InterruptedException {
         String typed = command.getCommand();
         if (typed == null || commandMap.containsKey(typed)) {
             return super.processCmd(command);

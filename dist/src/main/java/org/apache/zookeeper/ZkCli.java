@@ -1,5 +1,13 @@
 package org.apache.zookeeper;
 
+import org.apache.zookeeper.server.ExitCode;
+import java.util.function.Supplier;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.List;
+import io.matriarch.cli.contact.ScriptContexts;
+import io.matriarch.cli.contact.Contexts;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.Start;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.shell.LineEditor;
@@ -37,10 +45,30 @@ final class ZkCli {
     /** Replaces {@link ZooKeeperMain#main}. */
     static void start(String[] arguments) throws IOException, InterruptedException {
         ArgumentEncoding.exitIfDamaged(arguments);
-        if (hasMatriarchOption(arguments)) {
-            Start.main(Stream.concat(Stream.of("shell"), Stream.of(arguments)).toArray(String[]::new));
-        } else {
-            run(new ExtendedZooKeeperMain(arguments));
+        ZkCliArguments parsed = ZkCliArguments.parse(arguments);
+        ScriptContexts contexts = new ScriptContexts(parsed.context());
+        Context context = exitIfInvalid(() -> Optional.ofNullable(contexts.select(parsed.servers()))).orElse(null);
+        List<String> words = new ArrayList<>(parsed.words());
+        if (parsed.hasMatriarchOption()) {
+            words.addAll(0, List.of("shell", "--context", context == null ? Contexts.NONE : context.file().toString()));
+            Start.main(words.toArray(String[]::new));
+            return;
+        }
+        String servers = context == null || parsed.servers() != null ? null : context.servers();
+        if (servers != null) {
+            words.addAll(0, List.of("-server", servers));
+        }
+        run(new ExtendedZooKeeperMain(words.toArray(String[]::new), contexts, context));
+    }
+
+    /** Reports an invalid context as zkCli reports an invalid client configuration, but without a stack trace. */
+    static <T> T exitIfInvalid(Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            ServiceUtils.requestSystemExit(ExitCode.INVALID_INVOCATION.getValue());
+            throw e;
         }
     }
 
@@ -89,23 +117,5 @@ final class ZkCli {
     private static boolean hasNoLocale() {
         return Charset.defaultCharset().equals(StandardCharsets.US_ASCII)
                 || StandardCharsets.US_ASCII.aliases().contains(System.getProperty("stdout.encoding", ""));
-    }
-
-    /** Deviation: zkCli ignores options that it does not know, so {@code --servers=HOST} would connect to localhost. */
-    private static boolean hasMatriarchOption(String[] arguments) {
-        int next = 0;
-        while (next < arguments.length && arguments[next].startsWith("-")) {
-            String option = arguments[next++];
-            switch (option) {
-                case "-server", "-timeout", "-client-configuration" -> next++;
-                case "-r", "-waitforconnection" -> {}
-                default -> {
-                    if (ZkCliExtensions.isShellOption(option)) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
     }
 }
