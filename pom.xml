@@ -209,7 +209,15 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.6</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.6</version>
+          <configuration>
+            <environmentVariables><XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME></environmentVariables>
+            <excludedEnvironmentVariables>MATRIARCH_CONTEXT</excludedEnvironmentVariables>
+          </configuration>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -229,6 +237,11 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory} ${test.jvm.options}</argLine>
             <statelessTestsetInfoReporter><disable>${matriarch.test.quiet}</disable></statelessTestsetInfoReporter>
+            <environmentVariables>
+              <!-- Tests must not reach the ensemble of the developer's context. -->
+              <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+            </environmentVariables>
+            <excludedEnvironmentVariables>MATRIARCH_CONTEXT</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <matriarch.test.budgetMegabytes>${matriarch.test.budgetMegabytes}</matriarch.test.budgetMegabytes>

@@ -1,6 +1,7 @@
 package io.matriarch.cli;
 
 import java.util.stream.Stream;
+import io.matriarch.cli.contact.ContextCommand;
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             EnsembleCommand.class,
             ExplainCommand.class,
             ConsoleCommand.class,
+            ContextCommand.class,
             ElectCommand.class,
             SidecarCommand.class,
             LeaderCommand.class,

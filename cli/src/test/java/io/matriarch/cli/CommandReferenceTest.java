@@ -19,7 +19,7 @@ class CommandReferenceTest {
     private static final String REGENERATE =
             "mvn test -pl cli -am -Dtest=CommandReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.rewrite=true";
     private static final Set<String> COMMON_OPTIONS =
-            Set.of("--auth", "--client-configuration", "--config", "--json", "--plain", "--servers", "--timeout");
+            Set.of("--auth", "--client-configuration", "--config", "--context", "--json", "--plain", "--servers", "--timeout");
 
     @Test
     void pageMatchesTheHelpTexts() throws IOException {

@@ -142,7 +142,7 @@ class OptionConventionTest {
     @MethodSource("commands")
     void commandsThatConnect_shareOneDeclaration(String command) {
         CommandSpec spec = spec(command);
-        if (!OFFLINE.contains(spec.name())) {
+        if (!OFFLINE.contains(spec.name()) && !command.startsWith("matriarch context")) {
             parse(command, "--servers", "a:1,b", "--servers", "c", "--auth", "digest:A", "--client-configuration", "f");
             assertThat(mixins(spec)).contains("ConnectionOptions");
         }

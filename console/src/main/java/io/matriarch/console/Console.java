@@ -1,5 +1,6 @@
 package io.matriarch.console;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.console.access.SessionPool;
@@ -107,6 +108,10 @@ final class Console implements HttpHandler, AutoCloseable {
         clock.scheduleWithFixedDelay(this::tick, 0, TICK_SECONDS, TimeUnit.SECONDS);
         clock.scheduleWithFixedDelay(this::limitCaches, 1, 1, TimeUnit.SECONDS);
         clock.scheduleWithFixedDelay(this::followElections, 1, 1, TimeUnit.SECONDS);
+    }
+
+    void suggest(SuggestedCommands commands) {
+        monitor.suggest(commands);
     }
 
     @Override

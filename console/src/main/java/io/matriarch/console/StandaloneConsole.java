@@ -3,6 +3,7 @@ package io.matriarch.console;
 import java.util.stream.Stream;
 
 import io.matriarch.keys.internal.KeyStoreLoader;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.server.config.KeyStoreFile;
@@ -79,6 +80,11 @@ public final class StandaloneConsole implements AutoCloseable {
                 new RequestFilter(keyStore != null, settings.password()),
                 settings.mayWrite(),
                 null);
+    }
+
+    /** Sets the connection options of the commands that the page shows. */
+    public void suggest(SuggestedCommands commands) {
+        console.suggest(commands);
     }
 
     /** Whether only this machine can reach a console that listens on {@code host}. */

@@ -31,24 +31,17 @@ import java.util.function.UnaryOperator;
  */
 public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Address> clientAddresses) {
     private static final String SERVER = "server.";
+    private static final String SECURE_PORT = "secureClientPort";
     private static final String ANY_HOST = "0.0.0.0";
 
     /**
      * Reads a configuration file and the dynamic configuration file that it references.
      *
+     * @param isSecure whether the client addresses are for TLS
      * @throws CannotVerifyException if the file is unreadable or has no server.N lines
      */
-    public static EnsembleMembers read(Path zooCfg) throws CannotVerifyException {
-        return of(settings(zooCfg), zooCfg.toString());
-    }
-
-    /**
-     * Returns the client addresses in a configuration file, by server id.
-     *
-     * @throws CannotVerifyException if the file is unreadable or has no server.N lines
-     */
-    public static Map<Long, Address> readClients(Path zooCfg) throws CannotVerifyException {
-        return of(settings(zooCfg), zooCfg.toString()).clientAddresses();
+    public static EnsembleMembers read(Path zooCfg, boolean isSecure) throws CannotVerifyException {
+        return of(settings(zooCfg), zooCfg.toString(), isSecure);
     }
 
     /**
@@ -56,18 +49,19 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
      *
      * @throws CannotVerifyException if the file is unreadable or invalid
      */
-    public static List<Address> readOwnClients(Path zooCfg) throws CannotVerifyException {
+    public static List<Address> readOwnClients(Path zooCfg, boolean isSecure) throws CannotVerifyException {
         Properties settings = settings(zooCfg);
         if (settings.stringPropertyNames().stream().noneMatch(key -> key.startsWith(SERVER))) {
+            String key = isSecure && settings.containsKey(SECURE_PORT) ? "secureClientPortAddress" : "clientPortAddress";
             // A standalone server is like the only member.
             settings.setProperty(
                     SERVER + 1,
                     new Address(
-                                    Address.unbracketed(settings.getProperty("clientPortAddress", ANY_HOST)
+                                    Address.unbracketed(settings.getProperty(key, ANY_HOST)
                                             .strip()),
                                     1) + ":1");
         }
-        return of(settings, zooCfg.toString()).withWildcardsAt("localhost").clientAddresses().values().stream()
+        return of(settings, zooCfg.toString(), isSecure).withWildcardsAt("localhost").clientAddresses().values().stream()
                 .distinct()
                 .toList();
     }
@@ -91,7 +85,7 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
      * @throws CannotVerifyException if it lists no server
      */
     public static EnsembleMembers parse(String text, String where) throws CannotVerifyException {
-        return of(load(new StringReader(text), where), where);
+        return of(load(new StringReader(text), where), where, false);
     }
 
     /**
@@ -160,10 +154,9 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         }
     }
 
-    private static EnsembleMembers of(Properties settings, String where) throws CannotVerifyException {
+    private static EnsembleMembers of(Properties settings, String where, boolean isSecure) throws CannotVerifyException {
         Map<Long, List<Address>> quorum = new TreeMap<>();
         Map<Long, Address> clients = new LinkedHashMap<>();
-        String commonPort = settings.getProperty("clientPort");
         for (String key :
                 new TreeMap<>(settings).keySet().stream().map(Object::toString).toList()) {
             if (!key.startsWith(SERVER)) {
@@ -172,13 +165,15 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
             String value = settings.getProperty(key);
             try {
                 long sid = Long.parseLong(key.substring(SERVER.length()).strip());
-                String[] halves = value.split(";", 2);
-                quorum.put(sid, quorumAddresses(halves[0]));
+                String[] parts = (value + ";;").split(";", -1);
+                quorum.put(sid, quorumAddresses(parts[0]));
                 String host = quorum.get(sid).get(0).host();
-                if (halves.length == 2) {
-                    clients.put(sid, clientAddress(halves[1], host));
-                } else if (commonPort != null) {
-                    clients.put(sid, new Address(host, Address.port(commonPort)));
+                String plain = parts[1].isBlank() ? settings.getProperty("clientPort", "") : parts[1];
+                String secure = parts[2].isBlank() ? settings.getProperty(SECURE_PORT, "") : parts[2];
+                boolean isUnified = !plain.isBlank() && Boolean.parseBoolean(settings.getProperty("client.portUnification", "").strip());
+                String client = isSecure && !secure.isBlank() && !isUnified ? secure : plain;
+                if (!client.isBlank()) {
+                    clients.put(sid, clientAddress(client.strip(), host));
                 }
             } catch (IllegalArgumentException e) {
                 throw new CannotVerifyException(where + ": " + key + "=" + value + " is invalid: " + e.getMessage());
@@ -205,10 +200,9 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         return addresses;
     }
 
-    /** Parses {@code [host:]port} and ignores a secure client port after it. */
+    /** Parses {@code [host:]port}. */
     private static Address clientAddress(String value, String memberHost) {
-        String plain = value.split(";", 2)[0].strip();
-        Address address = plain.contains(":") ? Address.parse(plain) : new Address(memberHost, Address.port(plain));
+        Address address = value.contains(":") ? Address.parse(value) : new Address(memberHost, Address.port(value));
         return address.host().equals(ANY_HOST) ? new Address(memberHost, address.port()) : address;
     }
 }

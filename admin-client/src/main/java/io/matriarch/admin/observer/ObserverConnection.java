@@ -1,5 +1,7 @@
 package io.matriarch.admin.observer;
 
+import java.net.SocketTimeoutException;
+import java.net.Socket;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.report.Progress;
@@ -72,24 +74,36 @@ public final class ObserverConnection implements Closeable {
     public static <T> T join(Map<Long, List<Address>> servers, long ownId, QuorumConnector connector, Joiner<T> joiner)
             throws CannotVerifyException {
         List<String> refusals = new ArrayList<>();
+        Map<Long, String> ifLeading = new HashMap<>();
         for (Map.Entry<Long, List<Address>> member : servers.entrySet()) {
             for (Address address : member.getValue()) {
                 ObserverConnection unused = null;
+ boolean isGreeting = false;
                 try {
-                    unused = new ObserverConnection(connector.connect(address), address, member.getKey());
+ Socket plain = connector.connect(address);
+ isGreeting = true;
+                    unused = new ObserverConnection(connector.start(plain, address), address, member.getKey());
                     unused.introduce(ownId);
+ isGreeting = false;
                     T result = joiner.joined(unused);
                     unused = null;
                     return result;
                 } catch (IOException | MalformedException e) {
                     String reason = unused == null ? e.getMessage() : connector.explain(e);
                     refusals.add("server " + member.getKey() + " at " + address + ": " + reason);
+                    if (isGreeting && e instanceof IOException && !(e instanceof SocketTimeoutException)) {
+                        ifLeading.put(member.getKey(), address + ", was refused: " + (unused == null ? reason : connector.explainRefusal()));
+                    }
                 } finally {
                     if (unused != null) {
                         unused.close();
                     }
                 }
             }
+        }
+        Long leading = ifLeading.isEmpty() ? null : connector.servingLeader();
+        if (leading != null && ifLeading.containsKey(leading)) {
+            throw new CannotVerifyException("the connection to the leader, server " + leading + " at " + ifLeading.get(leading));
         }
         throw new CannotVerifyException(
                 "no leader found. Either the ensemble has no quorum, or this host cannot reach or use its quorum"

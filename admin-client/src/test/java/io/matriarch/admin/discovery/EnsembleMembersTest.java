@@ -45,7 +45,7 @@ class EnsembleMembersTest {
         Files.writeString(directory.resolve("zoo.cfg.dynamic.100"), "server.1=a:1:2;3\n");
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"), "dynamicConfigFile=/elsewhere/zoo.cfg.dynamic.100\nclientPort=9\n");
-        assertThat(EnsembleMembers.read(config).clientAddresses()).containsValue(new Address("a", 3));
+        assertThat(EnsembleMembers.read(config, false).clientAddresses()).containsValue(new Address("a", 3));
     }
 
     @Test

@@ -108,8 +108,10 @@ final class BackupAgent {
     private boolean attempt() throws CannotVerifyException, InterruptedException {
         BackupSource.Target servers = target();
         long ownId = ThreadLocalRandom.current().nextLong(MIN_ID, 2 * MIN_ID);
+        // A diagnosis takes time, which would delay the first retries after a failover.
+        boolean diagnoses = failures >= MAX_ATTEMPTS_ONCE - 1 || (settings.isFollowing() && lastLeader < 0);
         ObserverConnection leader =
-                ObserverConnection.join(inOrder(servers), ownId, servers.connector(), joined -> joined);
+                ObserverConnection.join(inOrder(servers), ownId, source.connector(servers, diagnoses), joined -> joined);
         connection = leader;
         lastLeader = leader.leaderSid();
         BackupWriter writer = new BackupWriter(directory, catalog, settings, listener);

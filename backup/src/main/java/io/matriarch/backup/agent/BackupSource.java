@@ -1,5 +1,6 @@
 package io.matriarch.backup.agent;
 
+import io.matriarch.server.config.ToolConfig;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the servers to back up. */
 public final class BackupSource {
     private final @Nullable Path config;
+    private final ToolConfig.@Nullable Observer observer;
     private final List<Address> named;
     private final Network network;
     private final BackupListener listener;
@@ -24,17 +26,21 @@ public final class BackupSource {
     /**
      * Takes the members from the file {@code config}, or from the {@code named} servers if that is null.
      *
-     * @throws BackupException if the file is unusable, because a retry would not help
+     * @param observer the TLS and SASL settings for quorum ports; null for none
+     * @throws BackupException if a file is unusable, because a retry would not help
      */
-    public BackupSource(@Nullable Path config, Network network, List<Address> named, BackupListener listener) {
+    public BackupSource(@Nullable Path config, ToolConfig.@Nullable Observer observer, Network network, List<Address> named, BackupListener listener) {
         this.config = config;
+ this.observer = observer;
         this.named = named;
         this.network = network;
         this.listener = listener;
         try {
             if (config != null) {
                 find();
-            }
+            } else {
+ QuorumConnector unused = QuorumConnector.of(observer, network);
+ }
         } catch (CannotVerifyException e) {
             throw new BackupException(BackupException.Reason.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }
@@ -43,7 +49,14 @@ public final class BackupSource {
     /** Is called again after failures, because members and certificates change. */
     Target find() throws CannotVerifyException {
         return new Target(
-                config != null ? EnsembleMembers.read(config) : members(), QuorumConnector.of(config, network));
+                config != null ? EnsembleMembers.read(config, network.access().isSecure()) : members(), QuorumConnector.of(observer, network));
+    }
+
+    /** Returns the connector for one attempt, with the certificates that the files hold now. */
+    QuorumConnector connector(Target target, boolean diagnoses) {
+        QuorumConnector connector = target.connector().withRenewedKeys(observer);
+        List<Address> clientPorts = named.isEmpty() ? List.copyOf(target.members().clientAddresses().values()) : named;
+        return diagnoses ? connector.diagnosing(clientPorts) : connector;
     }
 
     /** Reads the members with a session, which blocks during the wait after a restore. */

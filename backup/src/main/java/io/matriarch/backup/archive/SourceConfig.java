@@ -24,9 +24,9 @@ public final class SourceConfig {
     }
 
     /** Returns the client addresses of the servers that {@code argument} configures; empty if it is no such file, or has none. */
-    public static List<Address> clientAddresses(Path argument) {
+    public static List<Address> clientAddresses(Path argument, boolean isSecure) {
         try {
-            return isConfig(argument) ? EnsembleMembers.readOwnClients(argument) : List.of();
+            return isConfig(argument) ? EnsembleMembers.readOwnClients(argument, isSecure) : List.of();
         } catch (CannotVerifyException unusable) {
             return List.of();
         }

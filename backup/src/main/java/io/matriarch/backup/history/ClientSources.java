@@ -1,5 +1,7 @@
 package io.matriarch.backup.history;
 
+import java.net.URI;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.ClientAccess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param records their data directories or admin URLs; empty to query the running servers
  * @param servers the connect string; null to take it from the source of the history
- * @param accessArguments the command-line options for {@code access}, which suggested commands repeat
+ * @param adminUrls the admin ports of {@code servers}; empty to discover them
+ * @param commands builds the commands to print
  */
 public record ClientSources(
-        List<String> records, @Nullable String servers, ClientAccess access, List<String> accessArguments) {}
+        List<String> records, @Nullable String servers, ClientAccess access, List<URI> adminUrls, SuggestedCommands commands) {}

@@ -1,5 +1,7 @@
 package io.matriarch.backup.history;
 
+import java.util.Optional;
+import java.util.function.Function;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.ArchiveException;
@@ -21,16 +23,21 @@ public final class HistoryListing {
             " If it connected to another Matriarch server, add that server with --clients-from.";
 
     private final HistorySettings settings;
-    private final ClientSources sources;
+    private final Function<String, Optional<ClientSources>> sourcesOfMembers;
+    private ClientSources sources;
     private final HistoryOutput output;
     private final SessionClients clients = new SessionClients();
-    private final SessionRecordLoader records;
 
-    public HistoryListing(HistorySettings settings, ClientSources sources, HistoryOutput output) {
+    /** {@code sourcesOfMembers} may replace {@code sources} when it receives the text of the stored {@code /zookeeper/config}. */
+    public HistoryListing(HistorySettings settings, ClientSources sources, Function<String, Optional<ClientSources>> sourcesOfMembers, HistoryOutput output) {
         this.settings = settings;
         this.sources = sources;
         this.output = output;
-        this.records = new SessionRecordLoader(sources, clients, output.notes());
+        this.sourcesOfMembers = sourcesOfMembers;
+    }
+
+    private SessionRecordLoader records() {
+ return new SessionRecordLoader(sources, clients, output.notes());
     }
 
     /**
@@ -45,7 +52,7 @@ public final class HistoryListing {
                 settings.path(),
                 settings.isRecursive(),
                 period(resolved("--since", settings.since(), archive), resolved("--until", settings.until(), archive)));
-        records.readRecords(settings.source());
+        records().readRecords(settings.source());
         archive.unusableSnapshots().forEach(problem -> output.note("some history may be missing: " + problem));
         if (archive.ranges().get(0).first().isOfRestored()) {
             output.note(
@@ -77,7 +84,7 @@ public final class HistoryListing {
         boolean isAnyUnknown = first.unknownClients() > 0
                 || first.incidents().shown().stream().anyMatch(incident -> clients.of(incident.first()) == null);
         if (isAnyUnknown && servers != null && sources.records().isEmpty()) {
-            records.queryServers(servers);
+            records().queryServers(servers);
         }
         if (settings.layout() != Layout.SUMMARY_LAST) {
             summarize(first.incidents(), servers);
@@ -117,9 +124,13 @@ public final class HistoryListing {
             boolean isOfMember = archive.isBackup()
                     || (Files.exists(dataDir.resolve("myid"))
                             && !StoredHistory.hasRunStandalone(new RealFileSystem(), dataDir.toString()));
-            return isOfMember ? RestoreSuggestion.serversIn(scan.configuration()) : null;
+            if (!isOfMember) {
+                return null;
+            }
+            sources = sourcesOfMembers.apply(scan.configuration()).orElse(sources);
+            return sources.servers() != null ? sources.servers() : RestoreSuggestion.serversIn(scan.configuration());
         }
-        List<Address> configured = SourceConfig.clientAddresses(settings.source());
+        List<Address> configured = SourceConfig.clientAddresses(settings.source(), sources.access().isSecure());
         return configured.isEmpty()
                 ? null
                 : configured.stream().map(Address::toString).collect(Collectors.joining(","));
@@ -147,18 +158,16 @@ public final class HistoryListing {
     }
 
     private void summarize(Incidents incidents, @Nullable String servers) {
-        // The path of an incident includes any chroot.
         RestoreSuggestion restore = new RestoreSuggestion(
                 settings.source(),
                 settings.logDir(),
-                servers == null ? null : servers.replaceFirst("/.*", ""),
-                sources.accessArguments());
+                sources.servers() != null ? sources.commands() : sources.commands().withServers(servers == null ? RestoreSuggestion.PLACEHOLDER : servers));
         List<Incident> shown = settings.listsRoutine() ? incidents.all() : incidents.shown();
         shown.forEach(incident ->
                 output.printer().incident(incident, clients.of(incident.first()), restore.command(incident)));
         if (!shown.isEmpty() && servers == null) {
             output.note("replace " + RestoreSuggestion.PLACEHOLDER
-                    + " with the connect string, or pass it with --servers.");
+                    + " with the connect string, or pass it with --servers or --context.");
         }
         if (!incidents.describeOmitted(shown).isEmpty()) {
             output.note(incidents.describeOmitted(shown));

@@ -1,5 +1,6 @@
 package io.matriarch.backup.history;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.MalformedException;
@@ -12,30 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the {@code matriarch restore} command that undoes an incident, quoted for a POSIX shell.
- *
- * @param servers the connect string; null if it is unknown
- * @param accessArguments the options for TLS and credentials
  */
 record RestoreSuggestion(
-        Path source, @Nullable Path logDir, @Nullable String servers, List<String> accessArguments) {
+        Path source, @Nullable Path logDir, SuggestedCommands commands) {
     /** Takes the place of an unknown connect string. */
     static final String PLACEHOLDER = "HOST:PORT";
 
     String command(Incident incident) {
         List<String> words = new ArrayList<>(List.of(
-                "matriarch", "restore", "--from", source.toAbsolutePath().toString()));
+                "restore", "--from", source.toAbsolutePath().toString()));
         if (logDir != null) {
             words.addAll(List.of("--log-dir", logDir.toAbsolutePath().toString()));
         }
         words.addAll(List.of("--before", incident.first().zxid().toString(), "--path", incident.path()));
-        words.addAll(List.of("--servers", servers == null ? PLACEHOLDER : servers));
-        words.addAll(accessArguments);
-        words.addAll(
-                incident.kind() == Incident.Kind.DELETION
-                        ? List.of("--deleted-until")
-                        : List.of("--overwrite", "--written-until"));
-        words.add(incident.last().toString());
-        return ShellWords.line(words);
+        return incident.kind() == Incident.Kind.DELETION
+                ? commands.line(words, "--deleted-until", incident.last())
+                : commands.line(words, "--overwrite", "--written-until", incident.last());
     }
 
     /** Returns the client addresses in the text of {@code /zookeeper/config}; null if it has none. */

@@ -1,5 +1,9 @@
 package io.matriarch.backup.recover;
 
+import io.matriarch.admin.report.SuggestedCommands;
+import io.matriarch.server.config.CertificateKeys;
+import io.matriarch.server.config.ClientTlsSettings;
+import java.nio.file.Files;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
@@ -20,9 +24,11 @@ final class NextSteps {
     private final LocalServer server;
     private final ServerConfig config;
     private final Member own;
+    private final RecoverySettings settings;
     private int number;
 
-    NextSteps(RecoveryOutput output, LocalServer server) {
+    NextSteps(RecoveryOutput output, LocalServer server, RecoverySettings settings) {
+ this.settings = settings;
         this.output = output;
         this.server = server;
         this.config = server.config();
@@ -49,6 +55,12 @@ final class NextSteps {
         step("Start server " + own.sid() + ". It serves alone, so it has the only copy: take a backup."
                 + " To continue an existing one, add --allow-restored."
                 + (isOnlyMember ? " If zoo.cfg is generated, first make the same change in its source." : ""));
+        // Only 'matriarch init' writes this file.
+        if (Files.exists(server.zooCfg().resolveSibling("member-id"))) {
+            step("In the directory that 'matriarch init' wrote, add each new host:");
+            output.literal("matriarch member add HOST");
+            return;
+        }
         List<Member> added = replacements();
         step("Prepare " + RecoveryText.servers(added.stream().map(Member::sid).toList())
                 + ", each with its myid and no version-2."
@@ -75,13 +87,22 @@ final class NextSteps {
     private void growByReconfig(List<Member> added) {
         List<Member> members = new ArrayList<>();
         for (Member member : added) {
-            members.add(member);
             step("Start server " + member.sid()
                     + " with reconfigEnabled=true, no dynamicConfigFile, and these lines in zoo.cfg:");
             output.literal(publicLineOf(own));
             members.forEach(one -> output.literal(lineOf(one)));
-            step("When it is serving, add it. Use --auth for a user who may write /zookeeper/config:");
-            output.literal("matriarch shell --servers " + clientAddress() + " reconfig -add '" + lineOf(member) + "'");
+            members.add(member);
+            SuggestedCommands commands = settings.commands().withServers(clientAddress());
+            String user = " Use --auth or --context for a user who may write /zookeeper/config:";
+            if (config.get(CertificateKeys.MEMBERS_ONLY)) {
+                output.literal(lineOf(member).replace(":participant", ":observer"));
+                step("Add it. Until then, server " + own.sid() + " refuses its connections." + user);
+                output.literal(commands.line(List.of("member", "add"), lineOf(member)));
+            } else {
+                output.literal(lineOf(member));
+                step("When it is serving, add it." + user);
+                output.literal(commands.line(List.of("shell"), "reconfig", "-add", lineOf(member)));
+            }
         }
     }
 
@@ -119,7 +140,8 @@ final class NextSteps {
     }
 
     private String clientAddress() {
-        HostPort client = config.clientAddress().orElse(null);
+        HostPort secure = config.clientTls().map(ClientTlsSettings::address).orElse(null);
+        HostPort client = secure != null && settings.network().access().isSecure() ? secure : config.clientAddress().orElse(secure);
         if (client == null) {
             return "HOST" + own.sid() + ":PORT";
         }

@@ -65,7 +65,7 @@ public final class QuorumRecovery {
         History history = usableHistory(own);
         if (isComplete(history)) {
             output.line("Server " + own.sid() + " is already recovered, in epoch " + history.currentEpoch() + ".");
-            new NextSteps(output, server).print(true);
+            new NextSteps(output, server, settings).print(true);
             return;
         }
         List<Survivor> survivors = new ArrayList<>(running);
@@ -174,7 +174,7 @@ public final class QuorumRecovery {
                 + (copy == null
                         ? "An earlier run saved the old history in version-2/former.N."
                         : "The old history is saved in " + copy + "."));
-        new NextSteps(output, server).print(rewriteConfig());
+        new NextSteps(output, server, settings).print(rewriteConfig());
     }
 
     private boolean rewriteConfig() {

@@ -1,5 +1,6 @@
 package io.matriarch.backup.recover;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.backup.recover.StoredSurvivors.Location;
@@ -24,6 +25,7 @@ public record RecoverySettings(
         List<Location> stored,
         List<Address> running,
         Network network,
+ SuggestedCommands commands,
         long seenEpoch,
         boolean isForced,
         boolean skipsWait,

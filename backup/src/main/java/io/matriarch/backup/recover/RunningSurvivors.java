@@ -1,5 +1,6 @@
 package io.matriarch.backup.recover;
 
+import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
@@ -71,9 +72,12 @@ final class RunningSurvivors {
     /** A member without a client address in its line is assumed to use this server's client port, unless it shares a host. */
     private Map<Address, @Nullable Long> clientAddresses() {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
-        HostPort own = config.clientAddress().orElse(null);
+        HostPort secure = network.access().isSecure()
+                ? config.clientTls().filter(tls -> !tls.isUnified()).map(ClientTlsSettings::address).orElse(null)
+                : null;
+        HostPort own = secure != null ? secure : config.clientAddress().orElse(null);
         for (MemberConfig member : others()) {
-            HostPort client = member.client();
+            HostPort client = secure != null ? null : member.client();
             boolean hasOwnHost = members.stream()
                     .allMatch(other -> other.equals(member) || !other.host().equals(member.host()));
             if (client != null) {

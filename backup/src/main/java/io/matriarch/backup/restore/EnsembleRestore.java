@@ -87,8 +87,7 @@ final class EnsembleRestore {
         }
         undo = "To bring back the database from before this command:\n  "
                 + live.target()
-                        .command(
-                                "restore",
+                        .restoreCommand(
                                 "--from",
                                 saved,
                                 "--at",
@@ -142,7 +141,7 @@ final class EnsembleRestore {
         output.line(undo);
         if (mayWait) {
             output.line("To end a wait for old leases early, which lets two instances of a service lead at once:");
-            output.line("  " + live.target().command("restore", "--end-wait") + " --yes");
+            output.line("  " + live.target().restoreCommand("--end-wait") + " --yes");
         }
     }
 

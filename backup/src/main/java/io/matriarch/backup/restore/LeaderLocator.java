@@ -1,5 +1,7 @@
 package io.matriarch.backup.restore;
 
+import java.util.stream.Stream;
+import io.matriarch.admin.http.AdminPorts;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
@@ -30,7 +32,7 @@ final class LeaderLocator {
         this.network = live.quickNetwork();
     }
 
-    /** Tries the target's admin ports or, if it has none, the default port on the leader's host. */
+    /** Tries the target's admin ports or, if it has none, the one that the leader reports, and then the default port on its host. */
     Found find() throws IOException {
         List<URI> urls = live.target().adminUrls();
         ServerReport leader = leader();
@@ -42,8 +44,11 @@ final class LeaderLocator {
         }
         URI usual = URI.create((network.access().isSecure() ? "https://" : "http://")
                 + new Address(leader.address().host(), AdminSettings.DEFAULT_PORT));
+        if (urls.isEmpty()) {
+ urls = Stream.concat(AdminPorts.of(List.of(leader.address()), network.access()).stream(), Stream.of(usual)).distinct().toList();
+ }
         StringBuilder reasons = new StringBuilder();
-        for (URI url : urls.isEmpty() ? List.of(usual) : urls) {
+        for (URI url : urls) {
             AdminClient admin = new AdminClient(url, network);
             try {
                 return new Found(admin, requireLeader(admin, leader.address()));

@@ -96,7 +96,7 @@ final class SubtreeRestore {
             Path file = copy.commit();
             if (file != null) {
                 output.line("Saved the znodes that are overwritten or deleted. To bring them back:");
-                output.line("  " + live.target().command("shell") + " import -o " + ShellWords.quoted(file));
+                output.line("  " + live.target().commands().line(List.of("shell"), "import", "-o", file));
             }
         }
         if (settings.isConfirmed()) {

@@ -1,5 +1,6 @@
 package io.matriarch.backup.restore;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.subtree.PlanPolicy;
 import io.matriarch.backup.subtree.SourceZnode;
@@ -27,12 +28,12 @@ import java.util.Objects;
 record SubtreeSource(
         SourceZnode root, String at, PlanPolicy.Recreated later, List<String> missed, long overwritesUpTo) {
     /** Selects the subtree at {@code path} as {@code tree} has it. */
-    static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target) throws IOException {
+    static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target, SuggestedCommands commands) throws IOException {
         Znode znode = tree.find(path);
         if (znode == null) {
             throw new RestoreException(
                     path + " did not exist at zxid " + tree.lastApplied() + ". To find when it existed, run: "
-                            + ShellWords.line(List.of("matriarch", "history", path, "--from", archive)));
+                            + commands.line(List.of("history", path, "--from", archive.toString())));
         } else if (znode.ephemeralOwner() != 0) {
             throw new RestoreException(path + " was an ephemeral znode. Only its owner can create it again.");
         } else if (!target.equals(path)) {

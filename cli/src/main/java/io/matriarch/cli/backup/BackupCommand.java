@@ -85,7 +85,7 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "ZOO.CFG",
             description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file."
-                    + " Required if the servers use TLS or SASL on their quorum ports.")
+                    + " Its TLS and SASL settings for quorum ports replace the context's.")
     private @Nullable Path configFile;
 
     @Option(
@@ -178,6 +178,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        servers.setConfig(configFile);
         checkArguments();
         BackupReport report =
                 new BackupReport(spec.commandLine().getOut(), spec.commandLine().getErr(), isJson);
@@ -219,7 +220,7 @@ public final class BackupCommand implements Callable<Integer> {
             }
             return;
         }
-        require(servers.isGiven() || configFile != null, "--servers or --config is missing");
+        require(servers.isGiven() || configFile != null, "--servers or --config is missing, and no --context names servers");
         require(logDir == null, "--log-dir requires --list or --verify.");
         require(
                 metricsAddress == null || isFollowing,
@@ -234,7 +235,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void write(Path root, BackupReport report) throws IOException, InterruptedException {
-        BackupSource source = new BackupSource(configFile, servers.network(bindAddress), servers.named(), report);
+        BackupSource source = new BackupSource(configFile, servers.observer(), servers.network(bindAddress), servers.named(), report);
+        report.suggest(servers.suggestions());
         BackupSettings settings = new BackupSettings(
                 isFollowing,
                 allowsRestored,

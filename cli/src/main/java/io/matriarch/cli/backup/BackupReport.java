@@ -1,5 +1,6 @@
 package io.matriarch.cli.backup;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.observer.ObserverConnection;
@@ -31,6 +32,8 @@ final class BackupReport implements BackupListener {
     private final PrintWriter err;
     private final Progress progress;
     private final boolean isJson;
+
+    private volatile SuggestedCommands commands = SuggestedCommands.BARE;
 
     BackupReport(PrintWriter out, PrintWriter err, boolean isJson) {
         this.out = out;
@@ -171,11 +174,18 @@ final class BackupReport implements BackupListener {
     }
 
     @Override
-    public void warning(String message) {
+    public void warning(String text) {
+ String message = commands.complete(text);
         print(err, event("warning").put("message", message), "warning: " + message);
     }
 
-    void error(String message) {
+    /** Completes the commands in later messages. */
+    void suggest(SuggestedCommands suggestions) {
+        commands = suggestions;
+    }
+
+    void error(String text) {
+ String message = commands.complete(text);
         print(err, event("error").put("message", message), "matriarch backup: " + message);
     }
 

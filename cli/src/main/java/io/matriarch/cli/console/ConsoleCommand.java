@@ -95,7 +95,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!servers.isGiven()) {
-            throw new ParameterException(spec.commandLine(), "Missing required option --servers");
+            throw new ParameterException(spec.commandLine(), "Missing required option --servers or --context");
         }
         String password = secret("--password", passwordSource);
         boolean isLocal = StandaloneConsole.isLocal(address);
@@ -116,6 +116,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 keyStore == null ? null : secret("--tls-password", keyPasswordSource),
                 mayWrite);
         try (StandaloneConsole console = new StandaloneConsole(settings, this::warnOfTls)) {
+            console.suggest(servers.suggestions());
             int bound = console.listen(address, port);
             printAddress(new HostPort(address, bound), password != null);
             new CountDownLatch(1).await();

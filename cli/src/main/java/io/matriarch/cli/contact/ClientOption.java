@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import java.util.function.Predicate;
 import io.matriarch.admin.connection.Address;
 import java.util.function.Supplier;
 import java.util.Map;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Option;
 public final class ClientOption {
     private final Contexts contexts;
 
-    /** Supplies the servers that the command line names in any way; null if it leaves that to the context. */
-    private final Supplier<@Nullable List<Address>> target;
+    /** Supplies the test whether a context is for the ensemble that the command line names; null if it names none. */
+    private final Supplier<@Nullable Predicate<Context>> target;
 
     private @Nullable Selection selection;
 
@@ -56,7 +57,7 @@ public final class ClientOption {
         this(new Contexts(System.getenv()), () -> null);
     }
 
-    ClientOption(Contexts contexts, Supplier<@Nullable List<Address>> target) {
+    ClientOption(Contexts contexts, Supplier<@Nullable Predicate<Context>> target) {
         this.contexts = contexts;
         this.target = target;
     }
@@ -69,6 +70,19 @@ public final class ClientOption {
      */
     public @Nullable Context context() {
         return selection().context();
+    }
+
+    /** Returns whether the context and its credentials may also be used for the servers in {@code connectString}. */
+    public boolean appliesTo(String connectString) {
+        Context context = context();
+        return context == null || contexts.requested(contextFlag) != null || context.lists(ConnectionOptions.parse(connectString));
+    }
+
+    /** Makes the next use decide again whether the default context applies. */
+    void targetChanged() {
+        if (contexts.requested(contextFlag) == null) {
+            selection = null;
+        }
     }
 
     private Selection selection() {
@@ -86,13 +100,13 @@ public final class ClientOption {
     }
 
     private @Nullable Context applicableDefault() {
-        List<Address> named = target.get();
+        Predicate<Context> named = target.get();
         if (named == null) {
             return contexts.readDefault();
         }
         try {
-            Context context = named.isEmpty() ? null : contexts.readDefault();
-            return context != null && context.lists(named) ? context : null;
+            Context context = contexts.readDefault();
+            return context != null && named.test(context) ? context : null;
         } catch (IllegalArgumentException e) {
             // A broken default must not stop a command that does not rely on it.
             return null;
@@ -128,9 +142,9 @@ public final class ClientOption {
             return new ClientAccess(settings("--client-configuration", file), List.copyOf(credentials));
         }
         String own = "--client-configuration " + file;
-        Map<String, String> values = context.clientSettings(file == null ? Map.of() : ClientSettings.read(own, file));
+        Map<String, String> values = context.clientSettings(file == null ? Map.of() : ClientProperties.read(own, file));
         return new ClientAccess(
-                ClientSettings.of(file == null ? context.toString() : context + " with " + own, values),
+                ClientProperties.of(file == null ? context.toString() : context + " with " + own, values),
                 sources.isEmpty() ? context.credentials() : List.copyOf(credentials));
     }
 
@@ -159,7 +173,7 @@ public final class ClientOption {
      */
     public static ZKClientConfig settings(String option, @Nullable Path named) {
         String origin = named == null ? "" : option + " " + named;
-        return ClientSettings.of(origin, named == null ? Map.of() : ClientSettings.read(origin, named));
+        return ClientProperties.of(origin, named == null ? Map.of() : ClientProperties.read(origin, named));
     }
 
     private static boolean isLiteral(String source) {

@@ -1,5 +1,12 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleMembers;
+import java.util.function.Predicate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.net.URI;
+import io.matriarch.admin.report.SuggestedCommands;
 import java.util.Collection;
 import io.matriarch.admin.connection.Address;
 import java.util.ArrayList;
@@ -24,8 +31,8 @@ public final class ConnectionOptions {
     @Mixin
     private ClientOption client;
 
-    /** The client addresses in the files that the command works on; null if it works on none. */
-    private @Nullable List<Address> ofFiles;
+    /** Tests whether a context is for the ensemble whose files the command works on; null if it works on none. */
+    private @Nullable Predicate<Context> ofFiles;
 
     /**
      * Creates the options for one command.
@@ -60,22 +67,65 @@ public final class ConnectionOptions {
 
     /**
      * Declares that the command works on a configuration or on data, which may belong to any ensemble. The default context then applies
-     * only if it lists the servers of {@code --servers}, or else {@code members}. Call it before the other methods.
+     * only if it lists the servers of {@code --servers}, or else {@code members}.
      *
      * @param members the client addresses that the files name; empty if they are unknown
      */
     public void worksOnFiles(Collection<Address> members) {
-        ofFiles = List.copyOf(members);
+        limitDefault(context -> context.lists(members));
     }
 
-    private @Nullable List<Address> target() {
-        String text = ownConnectString();
+    /** Like {@link #worksOnFiles}, for the servers in a zoo.cfg. */
+    public void worksOnConfig(Path zooCfg) {
+        limitDefault(context -> context.lists(clientsIn(zooCfg, context.isSecure())));
+    }
+
+    /** Like {@link #worksOnFiles}, for data whose {@code /zookeeper/config} contains {@code members}. */
+    public void worksOnData(String members) {
+        limitDefault(context -> {
+            try {
+                return context.lists(EnsembleMembers.parse(members, "the stored membership"));
+            } catch (CannotVerifyException standalone) {
+                return false;
+            }
+        });
+    }
+
+    private void limitDefault(Predicate<Context> isOwn) {
+        ofFiles = isOwn;
+        client.targetChanged();
+    }
+
+    /** Returns the client addresses in a zoo.cfg; none if it is invalid, which the command reports. */
+    static List<Address> clientsIn(Path zooCfg, boolean isSecure) {
         try {
-            return text == null ? ofFiles : parse(text);
-        } catch (IllegalArgumentException e) {
-            // The command reports the invalid address.
+            // A pipe can be read only once.
+            return Files.isRegularFile(zooCfg) ? EnsembleMembers.readOwnClients(zooCfg, isSecure) : List.of();
+        } catch (CannotVerifyException e) {
             return List.of();
         }
+    }
+
+    private @Nullable Predicate<Context> target() {
+        String text = ownConnectString();
+        if (text == null) {
+            return ofFiles;
+        }
+        return context -> context.lists(parse(text));
+    }
+
+    /** Returns the builder of printed commands. They have no chroot, so their paths are absolute. */
+    public SuggestedCommands suggestions() {
+        String text = connectString();
+        String named = text != null && (text.contains("/") || ownConnectString() != null) ? text.replaceFirst("/.*", "") : null;
+        return new SuggestedCommands(named, client.arguments(), null);
+    }
+
+    /** Returns the admin ports that the context names; none if {@code --servers} names other servers than the context. */
+    public List<URI> adminUrls() {
+        Context context = context();
+        String own = ownConnectString();
+        return context != null && (own == null || context.lists(parse(own))) ? context.adminUrls() : List.of();
     }
 
     /** Like {@link ClientOption#context()}, but throws ParameterException. */

@@ -1,5 +1,7 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.server.config.ToolConfig;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
@@ -39,7 +41,7 @@ public final class Context {
     /** Reads a context and checks its syntax. The files that it names are opened only when they are needed. */
     public static Context read(Path fileOrDirectory) {
         Path file = (Files.isDirectory(fileOrDirectory) ? fileOrDirectory.resolve(FILE_NAME) : fileOrDirectory).toAbsolutePath();
-        Map<String, String> lines = ClientSettings.read("context " + file, file);
+        Map<String, String> lines = ClientProperties.read("context " + file, file);
         if (lines.isEmpty()) {
             throw new IllegalArgumentException("context " + file + ": the file has no settings; expected at least " + ContextKeys.SERVERS);
         }
@@ -50,7 +52,7 @@ public final class Context {
         String problem = ContextKeys.problem(key);
         if (problem != null) {
             throw new IllegalArgumentException(this + ": " + problem);
-        } else if (key.equals("zookeeper.client.secure") && !value.matches("(?i)true|false")) {
+        } else if (key.equals(ContextKeys.SECURE) && !value.matches("(?i)true|false")) {
             // ZooKeeper's client treats any other value as false, and would send the credentials in plaintext.
             throw invalid(key, "expected true or false, not '" + value + "'");
         } else if (!value.isEmpty()) {
@@ -116,12 +118,26 @@ public final class Context {
 
     /** Returns the client settings and credentials, and makes the JAAS and Kerberos files known to the JVM. */
     public ClientAccess access() {
-        return new ClientAccess(ClientSettings.of(toString(), clientSettings(Map.of())), credentials());
+        return new ClientAccess(ClientProperties.of(toString(), clientSettings(Map.of())), credentials());
     }
 
     /** Returns the settings for quorum ports, with the keys of zoo.cfg. */
     public Map<String, String> quorumSettings() {
         return select(ContextKeys::isForQuorum);
+    }
+
+    ToolConfig.Observer observer() {
+        return new ToolConfig.Observer(file, quorumSettings());
+    }
+
+    boolean isSecure() {
+        return Boolean.parseBoolean(values.get(ContextKeys.SECURE));
+    }
+
+    /** Checks that the files and variables exist, and that the client's key and certificates are usable. */
+    void checkFiles() {
+        ClientAccess unusedAccess = access();
+        ToolConfig.Observer unusedObserver = observer();
     }
 
     Map<String, String> clientSettings(Map<String, String> overrides) {
@@ -151,10 +167,19 @@ public final class Context {
         }
     }
 
-    /** Returns whether all of {@code others} are among the servers. Host names are not resolved. */
+    /** Returns whether there are {@code others}, and all are among the servers. Host names are not resolved. */
     boolean lists(Collection<Address> others) {
-        return others.stream().allMatch(other -> addresses.stream()
+        return !others.isEmpty() && others.stream().allMatch(other -> addresses.stream()
                 .anyMatch(own -> own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
+    }
+
+    /** Returns whether all of {@code members} are among the servers. For a member without a client address, its host decides. */
+    boolean lists(EnsembleMembers members) {
+        return members.quorumAddresses().entrySet().stream().allMatch(member -> {
+            Address client = members.clientAddresses().get(member.getKey());
+            String host = member.getValue().get(0).host();
+            return client != null ? lists(List.of(client)) : addresses.stream().anyMatch(own -> own.host().equalsIgnoreCase(host));
+        });
     }
 
     /** Returns all settings, with absolute paths and masked secrets. */

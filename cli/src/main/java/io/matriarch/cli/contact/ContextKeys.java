@@ -12,7 +12,8 @@ final class ContextKeys {
     static final String ADMIN_URLS = "matriarch.adminUrls";
     static final String AUTH = "matriarch.auth";
     static final String ACL = "matriarch.acl";
-    static final String QUORUM_JAAS = "matriarch.quorum.jaas";
+    static final String QUORUM_JAAS = ToolConfig.QUORUM_JAAS;
+    static final String SECURE = "zookeeper.client.secure";
     static final String JAAS = "java.security.auth.login.config";
     static final String KRB5 = "java.security.krb5.conf";
 

@@ -1,5 +1,6 @@
 package io.matriarch.cli.contact;
 
+import java.util.UUID;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ public final class Contexts {
     private static final String NAME = "\\w[\\w.@-]{0,99}";
     private static final String OWN = ".properties";
     private static final String REFERENCE = ".path";
+    private static final String LINKS = ".links";
 
     private final Map<String, String> environment;
     private final Path directory;
@@ -43,9 +45,13 @@ public final class Contexts {
 
     /** Returns the context that {@code flag}, else the environment variable, else the default selects; null if there is none. */
     public static @Nullable Context select(@Nullable String flag) {
-        Contexts contexts = new Contexts(System.getenv());
-        String requested = contexts.requested(flag);
-        return requested == null ? contexts.readDefault() : requested.equals(NONE) ? null : contexts.read(requested);
+        return new Contexts(System.getenv()).selected(flag);
+    }
+
+    @Nullable
+    Context selected(@Nullable String flag) {
+        String requested = requested(flag);
+        return requested == null ? readDefault() : requested.equals(NONE) ? null : read(requested);
     }
 
     /** Returns {@code flag}, else the value of the environment variable; null if neither is set. */
@@ -131,10 +137,31 @@ public final class Contexts {
         Files.deleteIfExists(directory.resolve(name + REFERENCE));
     }
 
-    private void add(String name, String suffix, String text, boolean replaces) throws IOException {
+    /** Returns the location of a key store of two files. It needs the names X.key and X.crt, so other files get symbolic links. */
+    Path keyStore(String name, Path key, Path certificate) throws IOException {
+        if (certificate.toString().equals(key.toString().replaceFirst("\\.key$", ".crt"))) {
+            return key;
+        }
+        checkName(name);
+        Path links = createPrivate(directory.resolve(name + LINKS));
+        // An existing context of this name keeps its links until it is replaced.
+        UUID stem = UUID.nameUUIDFromBytes((key + "\n" + certificate).getBytes(StandardCharsets.UTF_8));
+        link(links.resolve(stem + ".crt"), certificate);
+        return link(links.resolve(stem + ".key"), key);
+    }
+
+    private static Path link(Path link, Path target) throws IOException {
+        return Files.isSymbolicLink(link) ? link : Files.createSymbolicLink(link, target);
+    }
+
+    private static void checkName(String name) {
         if (!name.matches(NAME) || name.equals(NONE)) {
             throw new IllegalArgumentException("invalid name '" + name + "': expected letters, digits and . _ @ -, and not '" + NONE + "'");
         }
+    }
+
+    private void add(String name, String suffix, String text, boolean replaces) throws IOException {
+        checkName(name);
         Path file = directory.resolve(name + suffix);
         boolean isRepeated = Files.exists(file) && line(file).equals(text.strip());
         if (has(name) && !isRepeated && !replaces) {
@@ -160,10 +187,23 @@ public final class Contexts {
         }
         Files.deleteIfExists(directory.resolve(name + REFERENCE));
         Files.deleteIfExists(fileOf(name));
+        Path links = directory.resolve(name + LINKS);
+        if (Files.isDirectory(links)) {
+            try (Stream<Path> files = Files.list(links)) {
+                for (Path link : files.toList()) {
+                    Files.delete(link);
+                }
+            }
+            Files.delete(links);
+        }
+    }
+
+    private static Path createPrivate(Path path) throws IOException {
+        return Files.createDirectories(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     private void write(Path file, String text) throws IOException {
-        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        createPrivate(directory);
         // Only its owner can read a temporary file.
         Path temporary = Files.createTempFile(directory, ".", ".tmp");
         try {

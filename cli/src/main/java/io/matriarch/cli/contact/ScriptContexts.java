@@ -83,9 +83,9 @@ public final class ScriptContexts {
                 .filter(key -> key.startsWith("zookeeper.") || key.startsWith("jute."))
                 .forEach(key -> overrides.put(key, System.getProperty(key)));
         if (file != null) {
-            overrides.putAll(ClientSettings.read("-client-configuration " + file, file));
+            overrides.putAll(ClientProperties.read("-client-configuration " + file, file));
         }
-        return new ClientAccess(ClientSettings.of(context.toString(), context.clientSettings(overrides)), context.credentials());
+        return new ClientAccess(ClientProperties.of(context.toString(), context.clientSettings(overrides)), context.credentials());
     }
 
     /**
@@ -95,7 +95,7 @@ public final class ScriptContexts {
     public static ClientAccess localAccess(@Nullable Context context) {
         Map<String, String> overrides = Map.of("zookeeper.client.secure", "true", "zookeeper.ssl.hostnameVerification", "false");
         return new ClientAccess(
-                context == null ? ClientSettings.of("", overrides) : ClientSettings.of(context.toString(), context.clientSettings(overrides)),
+                context == null ? ClientProperties.of("", overrides) : ClientProperties.of(context.toString(), context.clientSettings(overrides)),
                 List.of());
     }
 }

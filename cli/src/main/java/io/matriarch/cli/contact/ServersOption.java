@@ -1,5 +1,9 @@
 package io.matriarch.cli.contact;
 
+import java.util.stream.Collectors;
+import java.nio.file.Path;
+import io.matriarch.server.config.ToolConfig;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
@@ -32,6 +36,9 @@ public class ServersOption {
                     + " A bare number is in seconds.")
     private long timeoutMillis;
 
+    private @Nullable Path zooCfg;
+    private boolean isSecure;
+
     /** Called by picocli, which sets the options. */
     public ServersOption() {
         this(DEFAULT_TIMEOUT_SECONDS);
@@ -40,6 +47,41 @@ public class ServersOption {
     /** Uses a different default for {@code --timeout}. */
     public ServersOption(int defaultTimeoutSeconds) {
         timeoutMillis = defaultTimeoutSeconds * 1000L;
+    }
+
+    /** Takes note of the command's {@code --config}, if it has one. Call it before the other methods. */
+    public final void setConfig(@Nullable Path file) {
+        zooCfg = file;
+        if (file != null) {
+            connection.worksOnConfig(file);
+        }
+    }
+
+    /** Returns the settings for quorum ports: those of {@code --config}, else those of the context, else null. */
+    public final ToolConfig.@Nullable Observer observer() {
+        if (zooCfg != null) {
+            return new ToolConfig.Observer(zooCfg, null);
+        }
+        try {
+            Context context = connection.context();
+            return context == null ? null : context.observer();
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the builder of printed commands. Call it after {@link #network}. */
+    public final SuggestedCommands suggestions() {
+        SuggestedCommands commands = connection.suggestions();
+        // Not every command has --config.
+        List<Address> configured = zooCfg != null && named().isEmpty() ? ConnectionOptions.clientsIn(zooCfg, isSecure) : List.of();
+        String servers = configured.stream().map(Address::toString).collect(Collectors.joining(","));
+        return new SuggestedCommands(servers.isEmpty() ? commands.servers() : servers, commands.access(), zooCfg);
+    }
+
+    /** Returns whether the last {@link #network} uses TLS. */
+    protected final boolean isSecure() {
+        return isSecure;
     }
 
     /** Returns the underlying options. */
@@ -58,6 +100,12 @@ public class ServersOption {
      * @throws ParameterException if an address is invalid
      */
     public final List<Address> named() {
+        Context context = connection.context();
+        if (context != null && zooCfg != null && connection.ownConnectString() == null) {
+            List<Address> configured = ConnectionOptions.clientsIn(zooCfg, context.isSecure());
+            // The servers of two ensembles must not be mixed.
+            return context.lists(configured) ? context.addresses() : List.of();
+        }
         return connection.addresses();
     }
 
@@ -78,7 +126,9 @@ public class ServersOption {
                     + TimeSpan.format(timeoutMillis));
         }
         try {
-            return new Network(bindAddress, (int) timeoutMillis, access(connection.client()));
+            ClientAccess access = access(connection.client());
+            isSecure = access.isSecure();
+            return new Network(bindAddress, (int) timeoutMillis, access);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

@@ -20,11 +20,12 @@ public final class EnsembleAddressOptions extends ServersOption {
     private @Nullable Path configFile;
 
     public Network network() {
+        setConfig(configFile);
         return network(null);
     }
 
     /**
-     * Returns the client addresses, each with its server id if known.
+     * Returns the client addresses, each with its server id if known. Call it after {@link #network()}.
      *
      * @throws CannotVerifyException if the configuration cannot be read
      */
@@ -32,15 +33,15 @@ public final class EnsembleAddressOptions extends ServersOption {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         if (configFile != null) {
             // Members on one host cannot all use the file's clientPort, so such an address identifies none of them.
-            EnsembleMembers.readClients(configFile)
+            EnsembleMembers.read(configFile, isSecure()).clientAddresses()
                     .forEach((sid, address) -> addresses.put(address, addresses.containsKey(address) ? null : sid));
         }
         named().forEach(address -> addresses.putIfAbsent(address, null));
         if (addresses.isEmpty()) {
             throw wrong(
                     configFile == null
-                            ? "--servers or --config is missing"
-                            : configFile + " has no client ports: add --servers");
+                            ? "--servers or --config is missing, and no --context names servers"
+                            : configFile + " has no client ports: add --servers" + (isSecure() ? "" : ". A secureClientPort needs the TLS settings of --context or --client-configuration"));
         }
         return addresses;
     }

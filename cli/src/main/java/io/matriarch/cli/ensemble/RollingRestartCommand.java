@@ -101,7 +101,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
             });
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
-            spec.commandLine().getErr().println(Wrapping.atTerminal(String.valueOf(e.getMessage())));
+            spec.commandLine().getErr().println(Wrapping.atTerminal(whom.suggestions().complete(String.valueOf(e.getMessage()))));
             return ExitCode.USAGE;
         } catch (IOException e) {
             spec.commandLine().getErr().println("cannot run the restart command: " + e.getMessage());

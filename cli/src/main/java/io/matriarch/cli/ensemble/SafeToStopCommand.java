@@ -56,7 +56,7 @@ public final class SafeToStopCommand implements Callable<Integer> {
         }
         ServerReport server = ensemble.server(sid);
         if (server == null) {
-            return unknown(whyNotFound(ensemble));
+            return unknown(whom.suggestions().complete(whyNotFound(ensemble)));
         }
         SafeToStop verdict = SafeToStop.of(ensemble, server);
         spec.commandLine()

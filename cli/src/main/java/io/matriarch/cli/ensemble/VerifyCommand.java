@@ -75,7 +75,7 @@ public final class VerifyCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "ZOO.CFG",
             description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file."
-                    + " Required if the servers use TLS or SASL on their quorum ports.")
+                    + " Its TLS and SASL settings for quorum ports replace the context's.")
     private @Nullable Path configFile;
 
     @Option(names = "--full", description = "Read every znode from every server. This is the default.")
@@ -114,6 +114,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        servers.setConfig(configFile);
         checkArguments();
         Progress progress =
                 new ProgressLine(spec.commandLine().getErr(), Boolean.getBoolean("matriarch.terminal") && !isJson);
@@ -121,7 +122,7 @@ public final class VerifyCommand implements Callable<Integer> {
         try {
             return verify(servers.network(bindAddress), report, progress);
         } catch (CannotVerifyException e) {
-            report.notCompared(String.valueOf(e.getMessage()));
+            report.notCompared(servers.suggestions().complete(String.valueOf(e.getMessage())));
         } catch (InterruptedException e) {
             report.notCompared("interrupted");
         } catch (OutOfMemoryError e) {
@@ -132,7 +133,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private void checkArguments() {
         if (!servers.isGiven() && configFile == null) {
-            throw new ParameterException(spec.commandLine(), "--servers or --config is missing");
+            throw new ParameterException(spec.commandLine(), "--servers or --config is missing, and no --context names servers");
         }
         if (isFull && isLeaderOnly) {
             throw new ParameterException(spec.commandLine(), "--full and --leader-only cannot be combined.");
@@ -143,7 +144,7 @@ public final class VerifyCommand implements Callable<Integer> {
             throws CannotVerifyException, InterruptedException {
         List<Address> clientAddresses = servers.named();
         EnsembleMembers members =
-                configFile != null ? EnsembleMembers.read(configFile) : EnsembleMembers.query(clientAddresses, network);
+                configFile != null ? EnsembleMembers.read(configFile, network.access().isSecure()) : EnsembleMembers.query(clientAddresses, network);
         if (clientAddresses.isEmpty()) {
             clientAddresses =
                     members.clientAddresses().values().stream().distinct().toList();
@@ -154,7 +155,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (members.quorumAddresses().containsKey(id)) {
             throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
         }
-        QuorumConnector connector = QuorumConnector.of(configFile, network);
+        QuorumConnector connector = QuorumConnector.of(servers.observer(), network).diagnosing(clientAddresses);
         for (int joins = 1; ; joins++) {
             try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
                 report.joined(observer, id);

@@ -1,5 +1,7 @@
 package io.matriarch.cli.history;
 
+import io.matriarch.backup.archive.SourceConfig;
+import java.util.Optional;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.archive.ArchiveException;
@@ -115,8 +117,7 @@ public final class HistoryCommand implements Callable<Integer> {
             split = ",",
             description =
                     "The data directories or admin ports of other servers (default: the admin ports of the running ones). Only the server that a client connected to"
-                            + " knows its address and users. Admin ports need an administrator's --auth, and HTTPS uses"
-                            + " the stores of --client-configuration.")
+                            + " knows its address and users. Admin ports need an administrator's credentials or certificate.")
     private List<String> clientSources = List.of();
 
     @Mixin
@@ -126,15 +127,14 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         validatePath();
-        connection.worksOnFiles(List.of());
+        if (SourceConfig.isConfig(source) && !namesAdminPorts()) {
+ connection.worksOnConfig(source);
+ } else {
+ connection.worksOnFiles(List.of());
+ }
         PrintWriter out = spec.commandLine().getOut();
         try {
-            ClientSources sources = new ClientSources(
-                    clientSources,
-                    connection.connectString(),
-                    access(),
-                    connection.client().arguments());
-            new HistoryListing(settings(), sources, output(out)).run();
+            new HistoryListing(settings(), sources(), this::sourcesOfMembers, output(out)).run();
             return ExitCode.OK;
         } catch (InvalidQueryException e) {
             throw usage(String.valueOf(e.getMessage()));
@@ -176,9 +176,20 @@ public final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private ClientAccess access() {
+    /** Such ports may belong to another ensemble, which must not receive the credentials of the default context. */
+    private boolean namesAdminPorts() {
+        return clientSources.stream().anyMatch(other -> other.contains("://"));
+    }
+
+    /** Uses the default context once the data has shown that it belongs to that ensemble. */
+    private Optional<ClientSources> sourcesOfMembers(String members) {
+        connection.worksOnData(members);
+        return connection.hasServers() ? Optional.of(sources()) : Optional.empty();
+    }
+
+    private ClientSources sources() {
         try {
-            return connection.client().access();
+            return new ClientSources(clientSources, connection.connectString(), connection.client().access(), connection.adminUrls(), connection.suggestions());
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

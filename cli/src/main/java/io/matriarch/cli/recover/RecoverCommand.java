@@ -100,7 +100,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     spec.commandLine(),
                     zooCfg + " configures a standalone server, which needs no quorum. Start it, or restore a backup.");
         }
-        servers.connection().worksOnFiles(List.of());
+        servers.connection().worksOnConfig(zooCfg);
         long seenEpoch = seenEpoch();
         RecoverySettings settings = new RecoverySettings(
                 zooCfg,
@@ -109,6 +109,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 // A context also lists the lost servers, so only --servers names survivors.
                 servers.connection().ownConnectString() == null ? List.of() : servers.named(),
                 servers.network(null),
+ servers.suggestions(),
                 seenEpoch,
                 isForced,
                 skipsWait,

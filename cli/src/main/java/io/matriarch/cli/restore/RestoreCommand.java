@@ -68,7 +68,7 @@ public final class RestoreCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         InterruptNotice notice = new InterruptNotice("matriarch restore", err);
         RestoreOutput output = new RestorePrinter(
-                spec.commandLine().getOut(), new ProgressLine(err, AnsiStyle.isTerminal()), notice, options.isVerbose);
+                spec.commandLine().getOut(), new ProgressLine(err, AnsiStyle.isTerminal()), notice, options.isVerbose, options.suggestions());
         String problem;
         try (notice) {
             if (options.endsWait) {
@@ -99,7 +99,7 @@ public final class RestoreCommand implements Callable<Integer> {
             problem = LimitHints.outOfMemory() + "\n" + notice.state();
         }
         output.progress().clear();
-        err.println("matriarch restore: " + problem);
+        err.println("matriarch restore: " + options.suggestions().complete(String.valueOf(problem)));
         return ExitCode.SOFTWARE;
     }
 }

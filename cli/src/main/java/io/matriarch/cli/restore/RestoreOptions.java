@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.backup.archive.Moment;
@@ -125,7 +126,7 @@ final class RestoreOptions {
             names = "--admin",
             paramLabel = "URL",
             split = ",",
-            description = "Admin ports among which to find the leader's (default: port 8080 of the leader's host).")
+            description = "Admin ports among which to find the leader's (default: the context's, or discovered).")
     private List<URI> adminUrls = List.of();
 
     @Option(
@@ -334,11 +335,15 @@ final class RestoreOptions {
             return new RestoreTarget(
                     addresses,
                     new Network(null, (int) timeoutMillis, connection.client().access()),
-                    adminUrls,
-                    connection.client().arguments());
+                    adminUrls.isEmpty() ? connection.adminUrls() : adminUrls,
+ suggestions());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
+    }
+
+    SuggestedCommands suggestions() {
+        return dataDir == null ? connection.suggestions() : SuggestedCommands.BARE;
     }
 
     private ConnectStringParser connectString() {

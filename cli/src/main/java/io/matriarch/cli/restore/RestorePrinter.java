@@ -1,5 +1,6 @@
 package io.matriarch.cli.restore;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.restore.RestoreOutput;
 import io.matriarch.cli.terminal.InterruptNotice;
@@ -14,8 +15,10 @@ final class RestorePrinter implements RestoreOutput {
     private final Progress progress;
     private final InterruptNotice notice;
     private final boolean listsAll;
+ private final SuggestedCommands commands;
 
-    RestorePrinter(PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll) {
+    RestorePrinter(PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll, SuggestedCommands commands) {
+ this.commands = commands;
         this.notice = notice;
         this.out = out;
         this.progress = progress;
@@ -25,7 +28,7 @@ final class RestorePrinter implements RestoreOutput {
     @Override
     public void line(String text) {
         progress.clear();
-        out.println(text);
+        out.println(commands.complete(text));
         out.flush();
     }
 
@@ -41,7 +44,7 @@ final class RestorePrinter implements RestoreOutput {
 
     @Override
     public void enter(String state) throws InterruptedException {
-        notice.enter(state);
+        notice.enter(commands.complete(state));
     }
 
     /** Prints a heading with the number of items, and the first items. Prints nothing if there are none. */

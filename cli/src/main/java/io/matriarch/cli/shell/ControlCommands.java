@@ -25,7 +25,7 @@ final class ControlCommands {
         @Override
         public void run(Shell shell) throws ShellException, InterruptedException {
             String wanted = servers == null ? shell.session().servers() : servers;
-            shell.session().connect(wanted);
+            shell.connect(wanted);
             String id = Hex.of(shell.session().id().orElse(0L));
             shell.screen().printResult("", Map.of("connected", wanted, "session", id));
         }

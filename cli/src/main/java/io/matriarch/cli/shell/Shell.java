@@ -1,5 +1,10 @@
 package io.matriarch.cli.shell;
 
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.ZooDefs;
+import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.contact.Context;
+import org.jspecify.annotations.Nullable;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
@@ -30,10 +35,17 @@ final class Shell {
     private final Screen screen;
     private final String version;
     private final List<String> history = new ArrayList<>();
+    private final @Nullable ConnectionOptions connection;
     private boolean isOver;
 
     /** Creates a shell. {@code version} is the start of the {@code version} command's output. */
     Shell(Session session, Screen screen, String version) {
+        this(session, screen, version, null);
+    }
+
+    /** Creates a shell that follows the context in {@code connection}. */
+    Shell(Session session, Screen screen, String version, @Nullable ConnectionOptions connection) {
+        this.connection = connection;
         this.session = session;
         this.screen = screen;
         this.version = version;
@@ -41,6 +53,26 @@ final class Shell {
 
     Session session() {
         return session;
+    }
+
+    /** Returns the ACL for a new znode if the command gives none. */
+    List<ACL> defaultAcl() throws ShellException {
+        Context context = connection == null ? null : connection.context();
+        String acl = context == null ? null : context.acl();
+        try {
+            return acl == null ? ZooDefs.Ids.OPEN_ACL_UNSAFE : AclText.parse(acl);
+        } catch (ShellException e) {
+            throw ShellException.usage(context + ": matriarch.acl: " + e.text());
+        }
+    }
+
+    /** Opens a new session, unless that would send the credentials of the default context to another ensemble. */
+    void connect(String servers) throws ShellException, InterruptedException {
+        if (connection != null && !servers.equals(session.servers()) && !connection.client().appliesTo(servers)) {
+            throw ShellException.usage("connect: the default context does not list " + servers
+                    + "; start the shell with --servers, with --context none or with another context");
+        }
+        session.connect(servers);
     }
 
     Screen screen() {
@@ -111,7 +143,7 @@ final class Shell {
 
     /** Prints the error, prefixed with {@code where}, and returns its status. */
     int failed(ShellException e, String where) {
-        screen.failed(e.kind(), where + e.text());
+        screen.failed(e.kind(), where + (connection == null ? e.text() : connection.suggestions().complete(e.text())));
         return e.isUsage() ? USAGE : FAILED;
     }
 

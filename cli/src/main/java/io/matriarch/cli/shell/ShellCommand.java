@@ -106,7 +106,7 @@ public final class ShellCommand implements Callable<Integer> {
         Screen screen = new Screen(out, spec.commandLine().getErr(), style, AnsiStyle.isTerminal());
         try (Session session = new Session(screen, terms(), servers())) {
             Shell shell =
-                    new Shell(session, screen, spec.root().versionProvider().getVersion()[0]);
+                    new Shell(session, screen, spec.root().versionProvider().getVersion()[0], connection);
             return run(shell, screen);
         } catch (ShellException e) {
             screen.failed(e.kind(), e.text());
@@ -123,7 +123,7 @@ public final class ShellCommand implements Callable<Integer> {
         try {
             shell.session().connect(servers());
         } catch (ShellException e) {
-            screen.failed(e.kind(), e.text());
+            screen.failed(e.kind(), connection.suggestions().complete(e.text()));
             if (!isInteractive) {
                 return e.isUsage() ? Shell.USAGE : Shell.FAILED;
             }

@@ -58,7 +58,7 @@ final class WriteCommands {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             byte[] bytes = content == null ? null : content.getBytes(StandardCharsets.UTF_8);
-            List<ACL> access = acl == null ? ZooDefs.Ids.OPEN_ACL_UNSAFE : AclText.parse(acl);
+            List<ACL> access = acl == null ? shell.defaultAcl() : AclText.parse(acl);
             CreateMode mode = mode();
             RequestSize.check(
                     shell.zooKeeper().getClientConfig(), path, new CreateRequest(path, bytes, access, mode.toFlag()));

@@ -1,5 +1,6 @@
 package io.matriarch.cli.recover;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,7 +86,7 @@ class RecoverCommandTest {
 
     private static void recoverOn(LimitedVolume volume, Path zooCfg, StringWriter warnings) throws Exception {
         RecoverySettings settings = new RecoverySettings(
-                zooCfg, ServerConfig.load(zooCfg), List.of(), List.of(), new Network(null, 1000), 0, false, true, true);
+                zooCfg, ServerConfig.load(zooCfg), List.of(), List.of(), new Network(null, 1000), SuggestedCommands.BARE, 0, false, true, true);
         PrintWriter err = new PrintWriter(warnings);
         try (InterruptNotice notice = new InterruptNotice("test", err)) {
             new QuorumRecovery(settings, volume, new RecoveryPrinter(new PrintWriter(new StringWriter()), err, notice))

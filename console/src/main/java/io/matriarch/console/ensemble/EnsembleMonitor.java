@@ -1,5 +1,7 @@
 package io.matriarch.console.ensemble;
 
+import java.util.stream.Collectors;
+import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -38,6 +40,7 @@ public final class EnsembleMonitor {
     private final EnsembleDiscovery discovery;
     private volatile List<Address> addresses;
 
+    private volatile SuggestedCommands commands = SuggestedCommands.BARE;
     private String standing = "";
     private List<String> journals = List.of();
     private ElectionHistory known = ElectionHistory.of(List.of());
@@ -66,6 +69,11 @@ public final class EnsembleMonitor {
     /** Returns the given and the discovered client addresses, as of the last poll. Does not block. */
     public List<Address> addresses() {
         return addresses;
+    }
+
+    /** Sets the connection options of the commands that the page shows. */
+    public void suggest(SuggestedCommands suggestions) {
+        commands = suggestions;
     }
 
     public EnsembleOverview overview() throws ApiException {
@@ -159,6 +167,16 @@ public final class EnsembleMonitor {
         ElectionHistory past = electionHistory();
         ObjectNode root = now.json(past.tookMicros());
         root.put("name", name);
+        // The given servers may have failed since, so the commands also name the discovered ones.
+        SuggestedCommands shown = commands.servers() == null && !commands.access().isEmpty()
+                ? commands
+                : commands.withServers(addresses.stream().map(Address::toString).collect(Collectors.joining(",")));
+        if (!commands.access().isEmpty()) {
+            root.put("connectionOptions", shown.options());
+        }
+        JsonNode warnings = root.path("warnings");
+        ArrayNode completed = root.putArray("warnings");
+        warnings.forEach(warning -> completed.add(shown.complete(warning.asText())));
         root.put("atMicros", System.currentTimeMillis() * 1000);
         ArrayNode elections = past.list();
         root.set("lastElection", elections.isEmpty() ? null : elections.get(0));

@@ -14,20 +14,19 @@ function seats({ voters, needed, mayFail }) {
 }
 
 /** Returns the only advice for an ensemble without a quorum. Restarts and reconfigurations need one. */
-function recovery({ members }) {
+function recovery({ members }, options) {
   const down = members.filter((one) => one.voter && !one.answers);
   return { title: 'Restore the quorum', leads: [], away: down.map((one) => [members.indexOf(one), 0, 100]),
     means: [down.length ? `Start or reconnect ${down.map((one) => (one.sid == null ? one.address : `server ${one.sid}`)).join(', ')}.`
       : 'Check that the voters can reach each other on their election and quorum ports.',
     'Keep the other servers running. A rolling restart and membership changes need a quorum.'],
-    command: `matriarch explain --servers ${members.map((one) => one.address).join(',')}` };
+    command: `matriarch explain ${options}` };
 }
 
 /** Returns a preview of each possible change. `away` and `leads` are [row, from, to], in percent of the timeline. */
-function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview) {
+function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview, options) {
   const leader = members.findIndex((one) => one.leads);
   const next = members.findIndex((one) => one.sid === overview.ifLeaderDied?.leader);
-  const addresses = members.map((one) => one.address).join(',');
   const order = [...members.keys()].filter((i) => i !== leader && members[i].member).concat(leader < 0 ? [] : leader);
   const step = 94 / Math.max(1, order.length);
   const handOver = 3 + step * (order.length - 1);
@@ -35,14 +34,14 @@ function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview) {
     title: 'No rolling restart now', leads: [[leader, 0, 100]],
     away: members.flatMap((one, row) => (one.answers ? [] : [[row, 0, 100]])),
     means: [`${capital(whyNoRestart)}.`],
-    command: `matriarch ensemble status --servers ${addresses}`,
+    command: `matriarch ensemble status ${options}`,
   } : {
     title: 'Rolling restart', then: now,
     away: order.map((row, i) => [row, 3 + i * step + step * 0.15, 3 + (i + 1) * step - step * 0.15]),
     leads: next < 0 ? [[leader, 0, 100]] : [[leader, 0, handOver], [next, handOver, 100]],
     means: ['Servers restart one at a time. Each must catch up with the leader before the next one restarts.',
       'The leader restarts last and transfers leadership first, so no election is needed.'],
-    command: `matriarch ensemble rolling-restart \\\n  --servers ${addresses} \\\n  --restart-command './restart {host}'`,
+    command: `matriarch ensemble rolling-restart \\\n  ${options} \\\n  --restart-command './restart {host}'`,
   }, add: {
     title: 'If another server joins', then: now, leads: [[leader, 0, 100]], away: [],
     means: ['Start it with the server lines of two existing members in zoo.cfg. It copies the data without blocking writes.',
@@ -55,14 +54,14 @@ function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview) {
         leads: [[leader, 0, 50], [row, 50, 100]],
         means: [`Server ${members[leader].sid} finishes its writes and hands over to server ${one.sid} without an election.`,
           'Clients keep their connections and wait a few milliseconds.'],
-        command: `matriarch ensemble transfer-leader --servers ${addresses} --to ${one.sid}` };
+        command: `matriarch ensemble transfer-leader ${options} --to ${one.sid}` };
     }
     if (one.ifRemoved && !one.leads) {
       all[`remove/${one.sid}`] = { title: `If server ${one.sid} is removed`, verb: 'remove', row, then: one.ifRemoved,
         away: [[row, 50, 100]], leads: [[leader, 0, 100]],
         means: [one.voter ? `The quorum becomes ${one.ifRemoved.needed} of ${one.ifRemoved.voters}.` : 'It is an observer, so the quorum does not change.',
           'Its clients reconnect to other servers automatically.'],
-        command: `matriarch shell --servers ${addresses} reconfig -remove ${one.sid}` };
+        command: `matriarch shell ${options} reconfig -remove ${one.sid}` };
     }
     if (one.ifVoting) {
       all[`vote/${one.sid}`] = { title: `If server ${one.sid} becomes a voter`, verb: 'promote', row, then: one.ifVoting, away: [],
@@ -70,14 +69,14 @@ function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview) {
         means: [`The quorum becomes ${one.ifVoting.needed} of ${one.ifVoting.voters}.`,
           one.ifVoting.mayFail > now.voters - now.needed ? 'The ensemble tolerates one more failure.'
             : 'This adds write latency without improving fault tolerance.'],
-        command: `matriarch shell --servers ${addresses} reconfig -add "${one.line.replace(':observer', ':participant')}"` };
+        command: `matriarch shell ${options} reconfig -add "${one.line.replace(':observer', ':participant')}"` };
     }
     if (one.answers && !notAskedCount) {
       all[`stop/${one.sid}`] = { title: `If server ${one.sid} stops`, verb: 'stop', row,
         then: { ...now, mayFail: one.mayStop && one.voter ? now.mayFail - 1 : one.mayStop ? now.mayFail : -1 }, away: [[row, 50, 100]],
         leads: one.leads && next >= 0 ? [[leader, 0, 50], [next, 50, 100]] : [[leader, 0, 100]],
         means: [one.mayStop ? 'It is safe to stop now.' : 'Do not stop it now.', `${capital(one.why)}.`],
-        command: `matriarch ensemble safe-to-stop --servers ${addresses} ${one.sid}` };
+        command: `matriarch ensemble safe-to-stop ${options} ${one.sid}` };
     }
   });
   return all;
@@ -93,7 +92,8 @@ export default (parts) => ({
     if (data.hasQuorum && !data.members.some((one) => one.line)) {
       return h('div.state', answer(overview.say, 'There is no membership to show.', health(overview)), warnings(overview.omissions));
     }
-    const all = data.hasQuorum ? plans(data, overview) : { recover: recovery(data) };
+    const options = overview.connectionOptions ?? `--servers ${data.members.map((one) => one.address).join(',')}`;
+    const all = data.hasQuorum ? plans(data, overview, options) : { recover: recovery(data, options) };
     const chosen = Object.hasOwn(all, parts.join('/')) ? parts.join('/') : Object.keys(all)[0];
     const plan = all[chosen];
     const runs = data.members.map((_, row) => {

@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import java.util.Map;
 import static io.matriarch.server.config.Key.Feature.ENSEMBLE;
 
 import io.matriarch.server.config.Key.Feature;
@@ -94,6 +95,25 @@ final class QuorumSaslKeys {
                         sasl.initiator(),
                         sasl.acceptor(),
                         file.reloadable(List.of(server, learner), sasl, reader));
+    }
+
+    /** Returns the settings of a tool, which needs only the learner's section and accepts no one; null if they are invalid. */
+    static @Nullable QuorumSasl outgoing(Settings settings) {
+        JaasFile file = JaasFile.load(settings, QUORUM_SASL, true);
+        String learner = settings.get(LEARNER_SECTION);
+        if (file == null || !file.credentials().check(learner, false)) {
+            return null;
+        }
+        QuorumSasl.Initiator initiator =
+                file.credentials().isKerberos(learner) ? ticket(settings, learner) : file.credentials().password(learner);
+        if (initiator == null) {
+            return null;
+        } else if (initiator instanceof QuorumSasl.Password) {
+            checkDigestAvailable(settings);
+        }
+        QuorumSasl sasl = new QuorumSasl(true, true, initiator, new QuorumSasl.Passwords(Map.of()));
+        // A Kerberos login finds its section through the holder.
+        return new QuorumSasl(true, true, initiator, sasl.acceptor(), file.reloadable(List.of(learner), sasl, changed -> sasl));
     }
 
     private static void checkDigestAvailable(Settings settings) {

@@ -4,7 +4,7 @@ package io.matriarch.server.config;
  * One {@code key=value} entry of a configuration file.
  *
  * @param file the file, as the user named it
- * @param line the line on which the setting begins, starting at 1
+ * @param line the line on which the setting begins, starting at 1; 0 if it is unknown
  * @param value the value, trimmed
  */
 record Setting(String file, int line, String key, String value) {
@@ -21,7 +21,7 @@ record Setting(String file, int line, String key, String value) {
 
     /** Formats a message about this setting: file, line, key, value and {@code text}. */
     String problem(String text) {
-        return file + ":" + line + ": " + key + "=" + Secrets.shown(key, value) + ": "
+        return file + (line == 0 ? "" : ":" + line) + ": " + key + "=" + Secrets.shown(key, value) + ": "
                 + Secrets.shownMessage(value, text);
     }
 }

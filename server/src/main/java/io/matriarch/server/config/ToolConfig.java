@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 import java.util.TreeSet;
@@ -18,6 +19,9 @@ import java.util.Optional;
 @Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class ToolConfig {
+    /** The key with which a context names the JAAS file for quorum ports. It implies SASL. */
+    public static final String QUORUM_JAAS = "matriarch.quorum.jaas";
+
     private ToolConfig() {}
 
     /**
@@ -48,18 +52,43 @@ public final class ToolConfig {
         return new ConfigReader(zooCfg, System::getProperty).read();
     }
 
-    /** Returns the TLS settings for outgoing connections to servers; empty if those use plaintext. */
-    public static Optional<QuorumTls> outgoingTls(Path zooCfg) {
-        Settings settings = load(zooCfg);
-        boolean isUsed = settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED);
-        return valid(settings, Optional.ofNullable(isUsed ? QuorumTlsKeys.tls(settings) : null));
-    }
+    /**
+     * The source of the settings with which a tool joins an ensemble as an observer.
+     *
+     * @param file a zoo.cfg, or the origin of {@code values}
+     * @param values the settings by key; null to read them from the file
+     * @hidden
+     */
+    public record Observer(Path file, @Nullable Map<String, String> values) {
+        /** Returns the TLS settings; empty for plaintext. */
+        public Optional<QuorumTls> tls() {
+            Settings settings = settings();
+            boolean isUsed = settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED);
+            return valid(settings, Optional.ofNullable(isUsed ? QuorumTlsKeys.tls(settings) : null));
+        }
 
-    /** Returns the SASL settings for outgoing connections to servers; empty if those do not authenticate. */
-    public static Optional<QuorumSasl> outgoingSasl(Path zooCfg) {
-        Settings settings = load(zooCfg);
-        boolean isUsed = settings.get(QuorumSaslKeys.LEARNER_SASL);
-        return valid(settings, Optional.ofNullable(isUsed ? QuorumSaslKeys.sasl(settings) : null));
+        /** Returns the SASL settings; empty if the observer does not authenticate. */
+        public Optional<QuorumSasl> sasl() {
+            Settings settings = settings();
+            boolean isUsed = settings.get(QuorumSaslKeys.LEARNER_SASL, values != null && values.containsKey(QUORUM_JAAS));
+            return valid(settings, Optional.ofNullable(isUsed ? QuorumSaslKeys.outgoing(settings) : null));
+        }
+
+        private Settings settings() {
+            if (values == null) {
+                return load(file);
+            }
+            String jaas = values.get(QUORUM_JAAS);
+            Settings settings = new Settings(file, name -> jaas != null && name.equals(JaasFile.OPTION) ? jaas : System.getProperty(name));
+            values.forEach((key, value) -> settings.add(new Setting(file.toString(), 0, key, value)));
+            return settings;
+        }
+
+        /** Omits the passwords. */
+        @Override
+        public String toString() {
+            return file.toString();
+        }
     }
 
     /** Returns the keys that configure TLS and SASL for connections to quorum ports. */

@@ -14,13 +14,10 @@ import java.util.TreeMap;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Turns properties into the settings of ZooKeeper's client. Errors are IllegalArgumentExceptions that start with {@code origin}. */
-final class ClientSettings {
-    /** Keys that must be set as system properties to take effect. */
-    private static final List<String> OF_THE_JVM = List.of(ContextKeys.JAAS, ContextKeys.KRB5);
-
+final class ClientProperties {
     private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
 
-    private ClientSettings() {}
+    private ClientProperties() {}
 
     static Map<String, String> read(String origin, Path file) {
         Properties lines = new Properties();
@@ -43,7 +40,9 @@ final class ClientSettings {
             if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {
                 throw new IllegalArgumentException(origin + ": " + key + " has no effect; the client setting is zookeeper." + key);
             }
-            if (OF_THE_JVM.contains(key) && System.getProperty(key) == null) {
+            if (key.equals(ContextKeys.JAAS)) {
+ JaasFiles.add(origin, value);
+ } else if (key.equals(ContextKeys.KRB5) && System.getProperty(key) == null) {
                 System.setProperty(key, value);
             }
             settings.setProperty(key, value);
