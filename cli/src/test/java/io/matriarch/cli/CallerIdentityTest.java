@@ -58,6 +58,7 @@ import org.junit.jupiter.api.Timeout;
 @VerifyTier
 class CallerIdentityTest {
 private static final String BOTH_CAS = "admin.needClientAuth=true\nmatriarch.admin.trustClientCa=true\n";
+private static final String CONSOLE = BOTH_CAS + "console.enabled=true\nconsole.allowWrites=true\n";
 private static final String SNAPSHOT = "GET /commands/snapshot?streaming=false&rate_limit=false";
 
 @TempDir
@@ -174,6 +175,38 @@ String page = http(admin, "GET /commands/connections");
 long id = new JsonMapper().readTree(page.substring(page.indexOf('{'))).findValue("session_id").asLong();
 assertThat(FourLetterWord.send(network(shop), session.server(), "lead 1 %x:%032d\n".formatted(id, 0))).contains("not the token");
 }
+}
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void theConsoleActsWithItsCallersCertificate(boolean hasPlaintextPort) throws Exception {
+start(CONSOLE + (hasPlaintextPort ? "clientPortAddress=127.0.0.1\nclientPort=" + FreePorts.next() : ""));
+shell(shop, "create", "/shop", "secret", "x509:CN=shop:cdrwa,x509:CN=server:cdrwa");
+TestIdentity other = clientCa.issue("other", 100);
+String znode = " /console/api/v1/znode?path=/shop&version=-1";
+
+assertThat(http(shop, "GET" + znode)).startsWith("200").contains("secret");
+assertThat(http(shop, "GET /console/api/v1/history?path=/shop")).startsWith("200").contains("create");
+assertThat(http(shop, "GET /console/api/v1/overview")).startsWith("200").contains("leads");
+assertThat(http(shop, "GET /console/api/v1/sessions")).contains("Add cons to");
+for (TestIdentity stranger : List.of(other, namesake, server)) {
+assertThat(http(stranger, "GET" + znode)).startsWith("403");
+assertThat(http(stranger, "PUT" + znode)).startsWith("403");
+}
+assertThat(http(other, "GET" + znode, "X-ZooKeeper-Auth: :x509:CN=shop")).startsWith("400");
+assertThat(http(backup, "GET /console/api/v1/znode?path=/")).startsWith(hasPlaintextPort ? "200" : "403");
+String multi = "[{'op':'create','path':'/open'},{'op':'set','path':'/shop','version':-1}]".replace('\'', '"');
+assertThat(http(other, "POST /console/api/v1/multi", "Content-Length: " + multi.length(), "", multi)).contains("denied for /shop");
+assertThat(http(admin, "PUT" + znode)).startsWith("200");
+}
+
+@Test
+void onlyTheSuperusersCertificateChangesTheMembers() throws Exception {
+start("reconfigEnabled=true");
+
+assertThatThrownBy(() -> shell(shop, "reconfig", "-remove", "2")).hasMessageContaining("permission");
+shell(admin, "reconfig", "-remove", "2");
+assertThat(FourLetterWord.send(network(shop), address(), "peer")).contains("server.1=").doesNotContain("server.2=");
 }
 
 private static QuorumPacket greeting(int type, long id, long epoch) {

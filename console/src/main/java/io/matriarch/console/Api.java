@@ -1,5 +1,8 @@
 package io.matriarch.console;
 
+import io.matriarch.server.admin.PageServer;
+import java.util.ArrayList;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -319,16 +322,17 @@ final class Api {
     }
 
     private static List<Credentials> credentials(HttpRequest request) throws ApiException {
-        String text = request.header(CREDENTIALS);
-        if (text == null) {
-            return List.of();
-        }
+        List<Credentials> all = new ArrayList<>();
+request.identities().stream().map(PageServer.Proof::of).forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
+String text = request.header(CREDENTIALS);
+if (text == null) { return all; }
         int colon = text.indexOf(':');
         if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
             throw ApiException.badRequest(
                     CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
         }
-        return List.of(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
+        all.add(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
+return all;
     }
 
     // --- responses ---

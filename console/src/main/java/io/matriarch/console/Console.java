@@ -92,7 +92,7 @@ final class Console implements HttpHandler, AutoCloseable {
         this.monitor = new EnsembleMonitor(network, servers, name);
         // On an admin port, sessions stay on the server that hosts the console.
         this.callers =
-                new SessionPool(server == null ? monitor::addresses : () -> servers, network.access(), userSettings);
+                new SessionPool(server == null ? monitor::addresses : () -> servers, network.access(), userSettings, server);
         this.streams = new Streams(callers, monitor, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
                 monitor,

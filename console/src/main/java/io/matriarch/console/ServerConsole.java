@@ -1,5 +1,9 @@
 package io.matriarch.console;
 
+import io.matriarch.console.znode.ChangeLog;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
@@ -32,7 +36,7 @@ public final class ServerConsole implements AdminPage {
     public Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
         HostPort here = server.clientAddress();
         Console console = new Console(
-                new Network(null, TIMEOUT_MILLIS, anonymous()),
+                new Network(null, TIMEOUT_MILLIS, anonymous(), server.isTlsOnly() ? (to, word) -> answer(server, to, word) : null),
                 null,
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
@@ -52,4 +56,14 @@ public final class ServerConsole implements AdminPage {
             }
         };
     }
+
+/** Runs words for this server in the process. The console has no certificate for the TLS ports of the others. */
+private static @Nullable String answer(PageServer server, Address to, String word) throws IOException {
+HostPort here = server.clientAddress();
+if (to.port() != here.port()) { return null; }
+if (!to.host().equals(here.host())) { throw new IOException("the built-in console cannot query another server over TLS; run 'matriarch console'"); }
+String response = ChangeLog.await(server.answerWord(word), null);
+if (response == null) { throw new IOException("the server did not respond in time"); }
+return response;
+}
 }

@@ -14,7 +14,10 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.StaticHostProvider;
+import org.apache.zookeeper.proto.ReconfigRequest;
+import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.PathUtils;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * server.
  */
 @SuppressWarnings("try") // the inherited close() throws InterruptedException
-public final class BatchClient extends ZooKeeperAdmin {
+public final class BatchClient extends ZooKeeper {
     /** The largest list that a server sends. */
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
@@ -65,7 +68,13 @@ public final class BatchClient extends ZooKeeperAdmin {
         chroot = Objects.requireNonNullElse(new ConnectStringParser(servers).getChrootPath(), "");
     }
 
-    /** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
+    /** Starts to connect to one server, and sends {@code password} with the request for a new session. Allows read-only mode. */
+public BatchClient(String server, int timeoutMillis, Watcher watcher, byte[] password, ZKClientConfig config) throws IOException {
+super(server, timeoutMillis, watcher, 0, password, true, new StaticHostProvider(new ConnectStringParser(server).getServerAddresses()), config);
+chroot = "";
+}
+
+/** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
     public static BatchClient open(
             String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
             throws IOException {
@@ -82,7 +91,16 @@ public final class BatchClient extends ZooKeeperAdmin {
         }
     }
 
-    /** Returns {@code path} and its descendants, level by level, if one response holds all of them. */
+    /** Changes the membership like ZooKeeperAdmin, which cannot be the superclass because it has no constructor with a password. */
+public byte[] reconfigure(@Nullable String joining, @Nullable String leaving, @Nullable String members, long fromVersion, Stat stat) throws KeeperException, InterruptedException {
+GetDataResponse response = new GetDataResponse();
+Code code = submit(OpCode.RECONFIG, new ReconfigRequest(joining, leaving, members, fromVersion), response);
+if (code != Code.OK) { throw KeeperException.create(code, ""); }
+stat.copyFrom(response.getStat());
+return response.getData();
+}
+
+/** Returns {@code path} and its descendants, level by level, if one response holds all of them. */
     public Optional<List<String>> tryListSubtree(String path) throws KeeperException, InterruptedException {
         PathUtils.validatePath(path);
         if (!offersBatches(path)) {

@@ -41,6 +41,16 @@ public final class FourLetterWord {
      * @throws IOException if the server is unreachable, or the response is too long or not complete within the timeout
      */
     public static String send(Network network, Address server, String word) throws IOException {
+Network.LocalWords local = network.local();
+String known = local == null ? null : local.answer(server, word);
+String text = known == null ? exchange(network, server, word) : known;
+if (text.contains(word + REFUSED)) {
+throw new NotAllowedException("the server does not allow '" + word.strip() + "': add it to 4lw.commands.whitelist in its zoo.cfg");
+}
+return text;
+}
+
+private static String exchange(Network network, Address server, String word) throws IOException {
         // Compat: ZooKeeper closes the connection on an unknown word. That is too common to diagnose each time.
         boolean needsDiagnosis = word.length() > WORD_BYTES || word.equals("srvr");
         TimedConnection connection = network.connect(server);
@@ -55,9 +65,6 @@ public final class FourLetterWord {
             IOException unknown = new NotAllowedException(
                     "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
             throw needsDiagnosis || !text.isEmpty() ? network.diagnosed(server, unknown) : unknown;
-        } else if (text.contains(word + REFUSED)) {
-            throw new NotAllowedException("the server does not allow '" + word.strip()
-                    + "': add it to 4lw.commands.whitelist in its zoo.cfg");
         }
         return text;
     }

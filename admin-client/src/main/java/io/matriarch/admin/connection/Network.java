@@ -17,12 +17,23 @@ import org.jspecify.annotations.Nullable;
  * @param bindAddress the local address to bind; null to let the operating system choose
  * @param timeoutMillis the time limit for connecting, for a TLS handshake, and for each whole response
  * @param access the TLS settings and credentials for client connections
+ * @param local responds to four-letter words without a connection; null if all need one
  */
-public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access) {
-    /** The maximum size of a response or packet, larger than any realistic jute.maxbuffer. */
+public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access, @Nullable LocalWords local) {
+/** The maximum size of a response or packet, larger than any realistic jute.maxbuffer. */
     public static final int MAX_LENGTH_BYTES = 64 << 20;
 
-    /** Uses the default client settings and no credentials. */
+    /** The four-letter words of a server in this process. */
+@FunctionalInterface
+public interface LocalWords {
+/** Returns null if the word must be sent over the network. */
+@Nullable String answer(Address server, String word) throws IOException;
+}
+
+/** Reaches all servers over the network. */
+public Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access) { this(bindAddress, timeoutMillis, access, null); }
+
+/** Uses the default client settings and no credentials. */
     public Network(@Nullable InetAddress bindAddress, int timeoutMillis) {
         this(bindAddress, timeoutMillis, ClientAccess.plain());
     }

@@ -28,7 +28,7 @@ public final class LoadQuery {
 
     public LoadQuery(Network network) {
         this.network =
-                new Network(network.bindAddress(), network.timeoutMillis() + MEASUREMENT_MILLIS, network.access());
+                new Network(network.bindAddress(), network.timeoutMillis() + MEASUREMENT_MILLIS, network.access(), network.local());
     }
 
     /** Measures for about {@code seconds}. A server that fails is recorded in the result. */

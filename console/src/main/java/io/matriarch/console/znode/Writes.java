@@ -1,5 +1,7 @@
 package io.matriarch.console.znode;
 
+import java.util.Objects;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -192,7 +194,7 @@ public final class Writes {
         }
         ObjectNode root = mapper.createObjectNode();
         ArrayNode results = root.putArray("results");
-        for (OpResult result : limit.send(new MultiOperationRecord(ops), () -> client.multi(ops))) {
+        for (OpResult result : limit.send(new MultiOperationRecord(ops), () -> execute(client, ops))) {
             ObjectNode node = results.addObject();
             if (result instanceof OpResult.CreateResult created) {
                 node.put("path", created.getPath());
@@ -203,7 +205,19 @@ public final class Writes {
         return root;
     }
 
-    private static Op op(JsonNode one) throws ApiException {
+    /** Adds the path of the failed operation, which the client's exception lacks. */
+private static List<OpResult> execute(ZooKeeper client, List<Op> ops) throws KeeperException, InterruptedException {
+try { return client.multi(ops); }
+catch (KeeperException e) {
+List<OpResult> results = Objects.requireNonNullElse(e.getResults(), List.of());
+for (int i = 0; i < results.size(); i++) {
+if (results.get(i) instanceof OpResult.ErrorResult error && error.getErr() == e.code().intValue()) { throw KeeperException.create(e.code(), ops.get(i).getPath()); }
+}
+throw e;
+}
+}
+
+private static Op op(JsonNode one) throws ApiException {
         String path = one.path("path").asText();
         RequestParameters.requirePath(path);
         boolean isCreation = one.path("op").asText().equals("create");

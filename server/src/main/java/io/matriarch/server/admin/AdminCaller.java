@@ -61,8 +61,7 @@ final class AdminCaller {
         if (forwarded == null) {
             return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal).with(request.identities());
         }
-        // The certificate belongs to the proxy, not to the caller.
-String address = forwarded.split(",", 2)[0].strip();
+        String address = forwarded.split(",", 2)[0].strip();
         return new AdminCaller(config, address, isPeerLocal && isLoopback(address));
     }
 

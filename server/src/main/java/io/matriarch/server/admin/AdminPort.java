@@ -103,7 +103,8 @@ return ConsolePage.isAt(request.path()) ? console.answer(request, running) : com
 private CompletableFuture<List<Id>> identities(HttpRequest request) {
 String site = request.header("Sec-Fetch-Site");
 boolean isForeign = request.header("Origin") != null || "cross-site".equals(site) || "same-site".equals(site);
-return certificates == null || (isForeign && !ConsolePage.isAt(request.path())) ? CompletableFuture.completedFuture(List.of())
+boolean isOfProxy = settings.isForwardedTrusted() && request.header("X-Forwarded-For") != null;
+return certificates == null || isOfProxy || (isForeign && !ConsolePage.isAt(request.path())) ? CompletableFuture.completedFuture(List.of())
 : certificates.identities(request.certificates(), request.remote(), BlockingWork.THREADS);
 }
 

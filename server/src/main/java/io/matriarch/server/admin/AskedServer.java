@@ -1,5 +1,7 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.server.client.ConsoleTickets;
+
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.StoredZnodes;
@@ -149,7 +151,19 @@ public interface AskedServer extends MonitoredServer {
             return CompletableFuture.completedFuture("refused: this server cannot transfer leadership\n");
         }
 
-        /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
+        /** Returns the bound TLS-only client port, or -1 if there is none. */
+@Internal
+default int secureClientPort() { return -1; }
+
+/** Opens a loopback port for sessions with {@code tickets}, and returns its number. */
+@Internal
+default CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) { return CompletableFuture.failedFuture(new UnsupportedOperationException("this server has no port for the console")); }
+
+/** Runs a four-letter word without a connection. */
+@Internal
+default CompletableFuture<String> answerWord(String word) { return CompletableFuture.failedFuture(new UnsupportedOperationException("this server has no four-letter words")); }
+
+/** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
         void endSession(long sessionId);
 
         long traceMask();

@@ -1,5 +1,9 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.server.client.ConsoleTickets;
+import io.matriarch.wire.Id;
+import java.util.Objects;
+
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.ServerConfig;
@@ -34,14 +38,19 @@ final class ConsoleBackend implements PageServer {
 
     private final AskedServer server;
     private final HostPort clients;
+private final ConsoleTickets tickets;
+private final int privatePort;
     private final ChangeHistory history;
 
     /**
      * Creates the adapter.
      *
      * @param clients the server's client address as seen from this machine
+     * @param privatePort the loopback port that accepts {@code tickets}; unused without TLS for clients
      */
-    ConsoleBackend(AskedServer server, HostPort clients) {
+    ConsoleBackend(AskedServer server, HostPort clients, ConsoleTickets tickets, int privatePort) {
+this.tickets = tickets;
+this.privatePort = privatePort;
         ServerConfig config = server.config();
         this.server = server;
         this.clients = clients;
@@ -57,6 +66,23 @@ final class ConsoleBackend implements PageServer {
     }
 
     @Override
+public boolean isTlsOnly() { return server.config().clientAddress().isEmpty(); }
+
+@Override
+public @Nullable SessionRoute route(List<Proof> caller) {
+List<Id> identities = new ArrayList<>(verified(caller));
+if (identities.isEmpty() && !isTlsOnly()) { return null; }
+identities.add(new Id("ip", ownAddress()));
+return new SessionRoute(new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities));
+}
+
+private static List<Id> verified(List<Proof> proofs) { return proofs.stream().map(Proof::verified).filter(Objects::nonNull).toList(); }
+
+@Override
+@SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
+public CompletableFuture<String> answerWord(String word) { return Command.ask(server, now -> now.answerWord(word)).thenCompose(response -> response); }
+
+@Override
     public int maxRequestBytes() {
         return server.config().juteMaxBuffer();
     }
@@ -163,7 +189,7 @@ final class ConsoleBackend implements PageServer {
 
     /** Returns the caller with the identities of its console session, which connects from this machine. */
     private AdminCaller asSession(List<Proof> proofs) {
-        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true).withAddress();
+        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true).withAddress().with(verified(proofs));
         proofs.forEach(proof -> caller.authenticate(proof.scheme(), proof.secret()));
         return caller;
     }

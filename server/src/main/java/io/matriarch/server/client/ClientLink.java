@@ -106,6 +106,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     @Nullable
     ConnectionLoad load;
 
+/** Set before the first input if this is a session of the built-in console on its private port. */
+ConsoleTickets.@Nullable Ticket ticket;
+
     ClientLink(ClientPort port, Conduit conduit, String ip) {
         this.port = port;
         this.conduit = conduit;
@@ -122,7 +125,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             sessionId = response.sessionId();
             timeoutMillis = response.timeoutMillis();
         }
-        Bytes frame = response.encode();
+        Bytes frame = ticket == null ? response.encode() : ticket.encode(response);
         scratch.reset();
         scratch.writeBuffer(frame);
         append(scratch);
@@ -422,7 +425,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
         phase = Phase.FRAMES;
         id = port.nextId(this);
-        port.events().add(new Event.ClientLinkUp(id, ip, port.identities(conduit)));
+        port.events().add(new Event.ClientLinkUp(id, ip, ticket == null ? port.identities(conduit) : ticket.identities()));
     }
 
     @Override

@@ -72,6 +72,8 @@ public final class ClientPort {
     private final ConnectedClients connections;
     private final ClientSocket clear;
     private final ClientSocket secure;
+private final Transport transport;
+private @Nullable ClientSocket console;
     private final @Nullable ClientTls tls;
     private final boolean isUnified;
     private final boolean keepsEmptySubject;
@@ -142,7 +144,8 @@ public final class ClientPort {
             ServerConfig config,
             @Nullable TlsContext keys,
             Answers answers) {
-        this.events = events;
+        this.transport = transport;
+this.events = events;
         this.links = links;
         this.touched = touched;
         this.config = config;
@@ -212,7 +215,18 @@ public final class ClientPort {
         return CompletableFuture.allOf(opening);
     }
 
-    /** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
+    /** Opens a loopback port that admits only the holders of {@code tickets}, and returns its number. */
+@Internal
+public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
+Consumer<Channel> accepted = channel -> {
+ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
+};
+console = new ClientSocket(transport, events, "private port of the console", config.clientPortListenBacklog(), accepted, null);
+return console.open(names, new HostPort("127.0.0.1", 0));
+}
+
+/** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
     public void move(NameLookup names, HostPort address) {
         clear.move(names, address);
     }
@@ -221,6 +235,7 @@ public final class ClientPort {
     public void close() {
         clear.close();
         secure.close();
+if (console != null) { console.close(); }
         if (tls != null) {
             tls.close();
         }
@@ -495,20 +510,32 @@ public final class ClientPort {
 
     /** Handles a four-letter word if it is complete, and returns whether it was. */
     boolean tryHandleWord(String word, Bytes received, boolean isInputEnded, ClientLink link) {
-        return words.tryHandle(word, received, isInputEnded, new WordCaller() {
+        return words.tryHandle(word, received, isInputEnded, caller(link, link::answer));
+}
+
+/** Runs a four-letter word without arguments for a caller in this process. The whitelist applies. */
+@Internal
+public CompletableFuture<String> answerWord(String word) {
+CompletableFuture<String> response = new CompletableFuture<>();
+words.tryHandle(word, Bytes.utf8(word), true, caller(null, response::complete));
+return response;
+}
+
+private WordCaller caller(@Nullable ClientLink link, Consumer<String> response) {
+return new WordCaller() {
             @Override
             public SocketAddress remoteAddress() {
-                return link.conduit.remoteAddress();
+                return link == null ? new InetSocketAddress(0) : link.conduit.remoteAddress();
             }
 
             @Override
             public void respond(String text) {
-                link.answer(text);
+                response.accept(text);
             }
 
             @Override
             public int connectionCount() {
-                return connections.size();
+                return connections.size() + (link == null ? 1 : 0);
             }
 
             @Override
@@ -529,8 +556,8 @@ public final class ClientPort {
             @Override
             public int secureClientPort() {
                 return secureBoundPort();
-            }
-        });
+}
+};
     }
 
     private static String ipOf(SocketAddress address) {

@@ -1,5 +1,8 @@
 package io.matriarch.server.internal.host;
 
+import io.matriarch.server.client.ConsoleTickets;
+import io.matriarch.server.link.NameLookup;
+
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Event;
@@ -49,6 +52,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     private final PendingRestore restore;
     private final ClientPort clients;
     private final LinkTable links;
+private final NameLookup names;
     private final @Nullable WaitWatch waiting;
     private final Consumer<Runnable> eventLoop;
     private final @Nullable String initialConfiguration;
@@ -64,7 +68,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
             CoreLoop core,
             FourLetterWordSource source,
             ClientPort clients,
-            LinkTable links,
+            LinkTable links, NameLookup names,
             @Nullable WaitWatch waiting,
             Consumer<Runnable> eventLoop) {
         this.config = config;
@@ -74,6 +78,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
         this.restore = new PendingRestore(core);
         this.clients = clients;
         this.links = links;
+this.names = names;
         this.waiting = waiting;
         this.eventLoop = eventLoop;
         this.initialConfiguration =
@@ -176,6 +181,15 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     }
 
     @Override
+public int secureClientPort() { return clients.secureBoundPort(); }
+
+@Override
+public CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) { return clients.openForConsole(names, tickets); }
+
+@Override
+public CompletableFuture<String> answerWord(String word) { return clients.answerWord(word); }
+
+@Override
     public String obstacle() {
         String reason = waiting == null ? null : waiting.reason();
         return reason == null ? "is starting" : "is not serving: " + reason;

@@ -167,7 +167,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 .orElse(null);
 
         this.waiting = quorumPort == null || election == null ? null : waitWatch(quorumPort, election);
-        this.admin = new AdminServerAdapter(config, coreLoop, answers, clientPort, links, waiting, this::post);
+        this.admin = new AdminServerAdapter(config, coreLoop, answers, clientPort, links, names, waiting, this::post);
         traces.addListener(admin::traced);
         this.heap = new HeapMonitor(transport.loop(), metrics.registry(), warnings, coreLoop::trace);
         startMonitors(transport.loop());
