@@ -41,10 +41,10 @@ public record SuggestedCommands(@Nullable String servers, List<String> access, @
     public String line(List<String> command, Object... rest) {
         List<Object> words = new ArrayList<>(List.of("matriarch"));
         words.addAll(command);
-        words.addAll(words());
         if (zooCfg != null && command.get(0).equals("ensemble")) {
             words.addAll(List.of("--config", zooCfg.toAbsolutePath()));
         }
+        words.addAll(words());
         words.addAll(List.of(rest));
         return ShellWords.line(words);
     }

@@ -1,5 +1,7 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.report.SuggestedCommands;
+import java.util.List;
 import io.matriarch.admin.leader.ControlResult;
 import io.matriarch.admin.leader.LeaderControl;
 import io.matriarch.admin.report.Progress;
@@ -70,7 +72,9 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
                 InterruptNotice notice = new InterruptNotice(spec.qualifiedName(), err)) {
             Progress progress = new ProgressLine(err, AnsiStyle.isTerminal() && !isJson);
             LeaderControl control = new LeaderControl(session.client(), path, timeoutMillis, progress);
-            notice.enter("The request is withdrawn unless it was already accepted. Check with matriarch leader.");
+            // The path is relative to the chroot, so the options stay as they are.
+            String check = new SuggestedCommands(null, connection.arguments(), null).line(List.of("leader"), "--path", path);
+            notice.enter("The request is withdrawn unless it was already accepted. Check with " + check);
             ControlResult result = send(control);
             notice.enter(Escapes.printable(result.message()));
             return report(result, session);
