@@ -86,7 +86,7 @@
                 <data><type>file</type><src>${project.build.directory}/changelog.gz</src><dst>/usr/share/doc/matriarch/changelog.gz</dst></data>
                 <data><type>file</type><src>${project.build.directory}/matriarch.1.gz</src><dst>/usr/share/man/man1/matriarch.1.gz</dst></data>
                 <data><type>file</type><src>files/zoo.cfg</src><dst>/usr/share/matriarch/zoo.cfg</dst></data>
-                <data><type>file</type><src>files/matriarch.service</src><dst>/lib/systemd/system/matriarch.service</dst></data>
+                <data><type>file</type><src>../src/systemd/matriarch.service</src><dst>/lib/systemd/system/matriarch.service</dst></data>
                 <data><type>file</type><src>files/matriarch-witness.service</src><dst>/lib/systemd/system/matriarch-witness.service</dst></data>
                 <data><type>file</type><src>../src/systemd/matriarch-backup.service</src><dst>/lib/systemd/system/matriarch-backup.service</dst></data>
                 <data>

@@ -202,6 +202,15 @@ console() {
     logged node --experimental-websocket console/src/trial/ensembles.mjs "$CHECK_OUTPUT/screenshots"
 }
 
+deploy() {
+    need_namespaces
+    need_debootstrap
+    need systemd-nspawn=systemd-container ip=iproute2 ssh=openssh-client
+    ready
+    build dist/debian
+    logged dist/debian/deploy.sh
+}
+
 debian() {
     need_namespaces
     need_debootstrap

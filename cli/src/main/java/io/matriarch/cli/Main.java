@@ -2,6 +2,12 @@ package io.matriarch.cli;
 
 import java.util.stream.Stream;
 import io.matriarch.cli.contact.ContextCommand;
+import io.matriarch.cli.provision.AppCommand;
+import io.matriarch.cli.provision.CertsCommand;
+import io.matriarch.cli.provision.DeployCommand;
+import io.matriarch.cli.provision.InitCommand;
+import io.matriarch.cli.provision.MemberCommand;
+
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
@@ -55,7 +61,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  matriarch help COMMAND             show the help for one command",
         },
         subcommands = {
-            DemoCommand.class,
+            DemoCommand.class,InitCommand.class,DeployCommand.class,AppCommand.class,CertsCommand.class,MemberCommand.class,
             ServerCommand.class,
             ShellCommand.class,
             SimulateCommand.class,

@@ -37,7 +37,7 @@ class OptionConventionTest {
             "ensemble",
             "purge",
             "set-aside",
-            "adopt",
+            "init", "deploy", "app", "certs", "member", "adopt",
             "bench",
             "soak",
             "build",
@@ -142,7 +142,8 @@ class OptionConventionTest {
     @MethodSource("commands")
     void commandsThatConnect_shareOneDeclaration(String command) {
         CommandSpec spec = spec(command);
-        if (!OFFLINE.contains(spec.name()) && !command.startsWith("matriarch context")) {
+        // The subcommands of app and certs connect as the administrator of their directory.
+if (!OFFLINE.contains(spec.name()) && !command.matches("matriarch (context|app|certs).*")) {
             parse(command, "--servers", "a:1,b", "--servers", "c", "--auth", "digest:A", "--client-configuration", "f");
             assertThat(mixins(spec)).contains("ConnectionOptions");
         }

@@ -68,6 +68,11 @@ private static final int MAX_REPLY_BYTES = 1 << 20;
         return reply(open(command, network.timeoutMillis()));
     }
 
+    /** Lists the client connections, of which there may be many. */
+    public Reply connections() throws IOException {
+        return reply(open("connections", network.timeoutMillis()), Network.MAX_LENGTH_BYTES);
+    }
+
     /** Reads one page of the session record. Unlike the commands of a restore, it accepts any scheme and uses the JVM's proxy settings. */
     Reply sessionRecord(long from) throws IOException {
         HttpURLConnection connection = configured(

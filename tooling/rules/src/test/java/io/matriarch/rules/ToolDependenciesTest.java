@@ -86,7 +86,9 @@ class ToolDependenciesTest {
                 "io.netty..",
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
-                "org.jline..",
+                "org.bouncycastle..",
+"javax.security..",
+"org.jline..",
                 "picocli..");
     }
 

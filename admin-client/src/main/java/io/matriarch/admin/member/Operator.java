@@ -1,0 +1,85 @@
+package io.matriarch.admin.member;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.ClientAccess;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
+
+import io.matriarch.admin.connection.TimeLimit;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+/** The deadline and the progress messages of one operation on an ensemble. */
+public final class Operator {
+    private static final long POLL_MILLIS = 250;
+    private static final long NOTICE_MILLIS = 5_000;
+    private static final int SESSION_MILLIS = 10_000;
+
+    private final TimeLimit limit;
+    private final Consumer<String> steps;
+
+    /** One try at a step that is safe to repeat. */
+    public interface Attempt {
+        /** Returns null if the step is done, or else why it is not. */
+        @Nullable String obstacle() throws OperationException, InterruptedException;
+    }
+
+    /** Like {@link Attempt}, with a session. */
+    public interface SessionAttempt {
+        @Nullable String obstacle(ZooKeeperAdmin client) throws KeeperException, OperationException, InterruptedException;
+    }
+
+    public Operator(TimeLimit limit, Consumer<String> steps) {
+        this.limit = limit;
+        this.steps = steps;
+    }
+
+    public long leftMillis() { return limit.leftMillis(); }
+
+    public void report(String step) { steps.accept(step); }
+
+    /** Repeats {@code attempt} until it succeeds. Reports an obstacle that lasts. */
+    public void await(String goal, Attempt attempt) throws OperationException, InterruptedException {
+        TimeLimit quiet = TimeLimit.after(NOTICE_MILLIS);
+        String reported = "";
+        for (String obstacle = attempt.obstacle(); obstacle != null; obstacle = attempt.obstacle()) {
+            Thread.sleep(Math.min(POLL_MILLIS, leftMillis()));
+            if (limit.isOver()) {
+                throw new OperationException("timed out waiting for " + goal + ": " + obstacle
+                        + ". Run the command again to continue.");
+            } else if (quiet.isOver() && !obstacle.equals(reported)) {
+                report("Waiting for " + goal + ": " + obstacle);
+                reported = obstacle;
+                quiet = TimeLimit.after(NOTICE_MILLIS);
+            }
+        }
+    }
+
+    /** Runs {@code attempt} in a new session with {@code server}. A lost connection counts as an obstacle. */
+    public @Nullable String inSession(Address server, ClientAccess access, SessionAttempt attempt)
+            throws OperationException, InterruptedException {
+        int timeoutMillis = (int) Math.max(1, Math.min(SESSION_MILLIS, leftMillis()));
+        try {
+            ZooKeeperAdmin client = new ZooKeeperAdmin(server.toString(), timeoutMillis, event -> {}, access.settings());
+            try {
+                access.authenticate(client);
+                return attempt.obstacle(client);
+            } finally {
+                client.close();
+            }
+        } catch (IOException e) {
+            throw new OperationException("cannot connect to " + server + ": " + e.getMessage(), e);
+        } catch (KeeperException e) {
+            return switch (e.code()) {
+                case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT -> "the connection to " + server + " was lost";
+                case BADVERSION, NODEEXISTS, RECONFIGINPROGRESS -> "another change is in progress";
+                case NEWCONFIGNOQUORUM -> "too few of the new voters are up to date";
+                case RECONFIGDISABLED -> throw new OperationException(
+                        "reconfiguration is disabled. Set reconfigEnabled=true on every server, and restart one at a time.", e);
+                case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH -> throw new OperationException(
+                        server + " denied the request. Use the context of this ensemble's administrator.", e);
+                default -> throw new OperationException(server + " rejected the request: " + e.getMessage(), e);
+            };
+        }
+    }
+}

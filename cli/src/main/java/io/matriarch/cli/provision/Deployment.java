@@ -1,0 +1,157 @@
+package io.matriarch.cli.provision;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
+import io.matriarch.admin.member.MemberChange;
+import io.matriarch.admin.member.OperationException;
+import io.matriarch.cli.provision.directory.Blueprint;
+import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.Inventory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.jspecify.annotations.Nullable;
+
+import io.matriarch.cli.provision.directory.Inventory.App;
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Rotation;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.cli.provision.directory.Inventory.Transport;
+import io.matriarch.cli.provision.directory.Certificates;
+import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.terminal.Table;
+import io.matriarch.core.quorum.Member;
+import io.matriarch.core.quorum.Configuration;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import picocli.CommandLine.Parameters;
+
+/** Brings the hosts and the running ensemble into line with an {@link EnsembleDirectory}. */
+final class Deployment {
+    static final int TIMEOUT_MILLIS = 5_000;
+
+    private final EnsembleDirectory directory;
+    private final Operator operator;
+    private final HostSetup hosts;
+
+    Deployment(EnsembleDirectory directory, Operator operator) {
+        this.directory = directory;
+        this.operator = operator;
+        this.hosts = new HostSetup(directory, operator);
+    }
+
+    EnsembleDirectory directory() { return directory; }
+
+    Inventory inventory() { return directory.inventory(); }
+
+    HostSetup hosts() { return hosts; }
+
+    /** Connects as the administrator, with the current files. */
+    Network network() {
+        return new Network(null, (int) Math.max(1, Math.min(TIMEOUT_MILLIS, operator.leftMillis())), Context.read(directory.admin()).access());
+    }
+
+    private EnsembleReport query() {
+        Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
+        inventory().addresses().forEach(address -> addresses.put(address, null));
+        return EnsembleReport.of(network(), addresses);
+    }
+
+    /** Learns the membership if the ensemble is serving. Otherwise the stored one stays, as when all certificates have expired. */
+    void refresh() throws OperationException, IOException, InterruptedException {
+        EnsembleReport report = query();
+        if (report.leader() != null) {
+            administer(client -> null);
+        }
+    }
+
+    /** Waits for a leader, protects the root, learns the membership, and runs {@code work} as the administrator. */
+    void administer(Operator.SessionAttempt work) throws OperationException, IOException, InterruptedException {
+        Id admin = directory.adminIdentity();
+        AtomicReference<Configuration> live = new AtomicReference<>();
+        operator.await("a leader", () -> {
+            EnsembleReport report = query();
+            ServerReport leader = report.leader();
+            if (report.isUnreachable()) {
+                throw new OperationException("no server responds: " + MemberChange.whyNotServing(report) + ". Start them with 'matriarch deploy'.");
+            }
+            return leader == null ? MemberChange.whyNotServing(report) : operator.inSession(leader.address(), network().access(), client -> {
+                live.set(Configuration.parse(new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
+                // Only the superuser passes the ACL check of this znode. The version then fails, so nothing changes.
+                try {
+                    client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
+                } catch (KeeperException.BadVersionException expected) {
+                    // This is the directory's own ensemble.
+                }
+                new Subtrees(client, admin).protectRoot(inventory().blueprint().tls());
+                return work.obstacle(client);
+            });
+        });
+        directory.save(inventory().with(Objects.requireNonNull(live.get())));
+    }
+
+    /** Installs and starts every member, and waits until all serve. */
+    void deploy() throws OperationException, IOException, InterruptedException {
+        if (inventory().founded()) {
+            refresh();
+        } else {
+            // No server of a new ensemble starts unless every host is ready.
+            onEveryMember(HostSetup.Action.INSTALL);
+        }
+        onEveryMember(HostSetup.Action.START);
+        Blueprint ports = inventory().blueprint();
+        operator.await("the servers", () -> {
+            EnsembleReport report = query();
+            return report.leader() != null && report.servers().stream().filter(report::isMember).allMatch(ServerReport::isServing) ? null
+                    : MemberChange.whyNotServing(report) + " (this machine needs port " + ports.clientPort()
+                            + ", and the servers need each other's ports " + ports.quorumPort() + " and " + ports.electionPort() + ")";
+        });
+        administer(client -> null);
+        if (ports.tls()) {
+            awaitCertificates();
+        }
+    }
+
+    /** Copies the certificates to every member, and waits until all use them. */
+    void distributeCertificates() throws OperationException, IOException, InterruptedException {
+        if (!hosts.isManual() || whyOutdated() != null) {
+            onEveryMember(HostSetup.Action.CERTIFICATES);
+            awaitCertificates();
+        }
+    }
+
+    private void awaitCertificates() throws OperationException, InterruptedException {
+        operator.await("the servers to load their certificates", this::whyOutdated);
+    }
+
+    private @Nullable String whyOutdated() {
+        LoadedCertificates loaded = new LoadedCertificates(directory, network());
+        return inventory().members().stream().map(loaded::whyOutdated).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** A host that fails does not keep the others from their files. */
+    private void onEveryMember(HostSetup.Action action) throws OperationException, IOException, InterruptedException {
+        List<String> failed = new ArrayList<>();
+        for (Server server : inventory().members()) {
+            if (!hosts.run(server, action)) {
+                failed.add(server.host());
+            }
+        }
+        if (!failed.isEmpty()) {
+            throw new OperationException("the setup failed on " + String.join(", ", failed) + ". Correct the cause, and run the command again."
+                    + (inventory().founded() ? " If a host is lost, use 'matriarch member replace'." : ""));
+        }
+    }
+}

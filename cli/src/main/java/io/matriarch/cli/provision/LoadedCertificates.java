@@ -1,0 +1,94 @@
+package io.matriarch.cli.provision;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.http.AdminClient;
+import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.IssuedCertificate;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+import io.matriarch.cli.provision.directory.Inventory.App;
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Rotation;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.cli.provision.directory.Inventory.Transport;
+import io.matriarch.cli.provision.directory.Certificates;
+import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.terminal.Table;
+import io.matriarch.core.quorum.Member;
+import io.matriarch.core.quorum.Configuration;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import picocli.CommandLine.Parameters;
+
+/** Compares the certificates that servers and their clients use with those in the directory. */
+final class LoadedCertificates {
+    private final EnsembleDirectory directory;
+    private final Certificates issued;
+    private final Network network;
+
+    LoadedCertificates(EnsembleDirectory directory, Network network) {
+        this.directory = directory;
+        this.issued = new Certificates(directory);
+        this.network = network;
+    }
+
+    /** Returns null if every port of {@code server} uses exactly the current files, or else the reason. */
+    @Nullable String whyOutdated(Server server) {
+        try {
+            JsonNode ports = new JsonMapper()
+                    .readTree(FourLetterWord.send(network, directory.inventory().blueprint().clientAddress(server.host()), "peer"))
+                    .path("certificates");
+            String own = issued.of(server).sha256();
+            Set<String> servers = fingerprints(issued.serverAuthorities());
+            Set<String> clients = fingerprints(issued.clientAuthorities());
+            boolean isCurrent = ports.findValuesAsText("own").stream().allMatch(own::equals)
+                    && trusted(ports.path("client")).equals(clients) && trusted(ports.path("quorum")).equals(servers);
+            return isCurrent ? null : server.host() + " has not loaded the current files";
+        } catch (IOException e) {
+            return server.host() + ": " + e.getMessage();
+        }
+    }
+
+    /** Lists the clients of {@code server} whose certificate has been replaced, by subject and address. */
+    SortedSet<String> outdatedClients(Server server) throws IOException {
+        Set<String> current = fingerprints(issued.ofClients());
+        AdminClient admin = new AdminClient(URI.create(directory.inventory().blueprint().adminUrl(server.host())), network);
+        AdminClient.Reply reply;
+        try {
+            reply = admin.connections();
+        } catch (IOException e) {
+            throw new IOException("cannot list the clients at " + admin + ": " + e.getMessage(), e);
+        }
+        if (!reply.isSuccess() || reply.fields().isEmpty()) {
+            throw new IOException("cannot list the clients at " + admin + ": " + reply);
+        }
+        SortedSet<String> outdated = new TreeSet<>();
+        for (JsonNode connection : reply.fields().findParents("certificate_sha256")) {
+            if (!current.contains(connection.path("certificate_sha256").asText())) {
+                outdated.add(connection.path("certificate_subject").asText() + " at "
+                        + connection.path("remote_socket_address").asText().replaceFirst(":\\d+$", ""));
+            }
+        }
+        return outdated;
+    }
+
+    private static Set<String> trusted(JsonNode port) {
+        return port.path("trusted").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+    }
+
+    private static Set<String> fingerprints(List<IssuedCertificate> certificates) {
+        return certificates.stream().map(IssuedCertificate::sha256).collect(Collectors.toSet());
+    }
+}

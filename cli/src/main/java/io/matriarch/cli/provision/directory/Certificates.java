@@ -1,0 +1,109 @@
+package io.matriarch.cli.provision.directory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import io.matriarch.cli.provision.directory.Inventory.App;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+/** Issues and lists the certificates of an {@link EnsembleDirectory} with TLS. */
+public final class Certificates {
+    private final EnsembleDirectory directory;
+
+    public Certificates(EnsembleDirectory directory) {
+        this.directory = directory;
+    }
+
+    /** Replaces every key and certificate, except those of the authorities. */
+    public void renew() throws IOException {
+        write(true);
+    }
+
+    void createAuthorities(int generation) throws IOException {
+        try {
+            Authority.create(directory.root(), directory.inventory().blueprint(), generation);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot create a certificate authority: " + e.getMessage(), e);
+        }
+    }
+
+    /** Writes the files of the next stage of a rotation. */
+    public void advanceRotation() throws IOException {
+        if (directory.inventory().rotation() == Inventory.Rotation.NONE) {
+            createAuthorities(directory.inventory().generation() + 1);
+        }
+        directory.save(directory.inventory().rotated());
+    }
+
+    void write(boolean renews) throws IOException {
+        Inventory inventory = directory.inventory();
+        Authority servers = new Authority(directory.root(), Authority.SERVERS, inventory, renews);
+        Authority clients = new Authority(directory.root(), Authority.CLIENTS, inventory, renews);
+        try {
+            for (Map.Entry<Path, String> client : clientNames().entrySet()) {
+                // The trust store comes first, so that a new certificate proves that its holder trusts the new servers.
+                servers.writeTrustStore(client.getKey().resolve(ClientFiles.TRUST));
+                clients.writeKeyStore(client.getKey().resolve(ClientFiles.KEY), client.getValue(), List.of());
+            }
+            for (Path file : observerFiles()) {
+                servers.writeKeyStore(file, ClientFiles.BACKUP, List.of());
+            }
+            for (Server server : directory.hosted()) {
+                List<String> names = new ArrayList<>(List.of(server.host(), "localhost", "127.0.0.1"));
+                names.addAll(inventory.blueprint().altNames());
+                clients.writeTrustStore(directory.of(server).resolve(HostFiles.CLIENT_TRUST));
+                servers.writeKeyStore(directory.of(server).resolve(HostFiles.KEY), "server-" + server.id(), names);
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot issue a certificate: " + e.getMessage(), e);
+        }
+        for (String kind : List.of(Authority.SERVERS, Authority.CLIENTS)) {
+            Files.deleteIfExists(Authority.file(directory.root(), kind, inventory.generation() - 1));
+        }
+    }
+
+    private Map<Path, String> clientNames() {
+        Map<Path, String> names = new LinkedHashMap<>();
+        names.put(directory.admin(), ClientFiles.ADMIN);
+        names.put(directory.backup(), ClientFiles.BACKUP);
+        for (App app : directory.inventory().apps()) {
+            names.put(directory.of(app), app.name());
+        }
+        directory.hosted().forEach(server -> names.put(directory.of(server), ClientFiles.LOCAL));
+        return names;
+    }
+
+    private List<Path> observerFiles() {
+        return List.of(directory.admin().resolve(ClientFiles.QUORUM_KEY), directory.backup().resolve(ClientFiles.QUORUM_KEY));
+    }
+
+    public IssuedCertificate of(Server server) throws IOException {
+        return IssuedCertificate.read(directory.of(server).resolve(HostFiles.KEY));
+    }
+
+    public List<IssuedCertificate> ofClients() throws IOException {
+        return read(Stream.concat(clientNames().keySet().stream().map(client -> client.resolve(ClientFiles.KEY)), observerFiles().stream()).toList());
+    }
+
+    public List<IssuedCertificate> serverAuthorities() throws IOException {
+        return read(Authority.files(directory.root(), Authority.SERVERS, directory.inventory()));
+    }
+
+    public List<IssuedCertificate> clientAuthorities() throws IOException {
+        return read(Authority.files(directory.root(), Authority.CLIENTS, directory.inventory()));
+    }
+
+    private static List<IssuedCertificate> read(List<Path> files) throws IOException {
+        List<IssuedCertificate> certificates = new ArrayList<>();
+        for (Path file : files) {
+            certificates.add(IssuedCertificate.read(file));
+        }
+        return certificates;
+    }
+}

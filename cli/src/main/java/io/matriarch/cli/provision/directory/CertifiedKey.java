@@ -1,0 +1,142 @@
+package io.matriarch.cli.provision.directory;
+
+import io.matriarch.keys.internal.KeyStoreLoader;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyFactory;
+import java.security.spec.ECGenParameterSpec;
+import java.util.Date;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.bouncycastle.util.io.pem.PemWriter;
+/** A P-256 key with its certificate. Both are in one PEM file, so that a renewal replaces them together. */
+record CertifiedKey(PrivateKey key, X509Certificate certificate) {
+    private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
+
+    /** A host whose clock is behind must accept a new certificate. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Creates a self-signed authority that cannot have intermediates. */
+    static CertifiedKey authority(String name) throws GeneralSecurityException, IOException {
+        KeyPair pair = generate();
+        X509v3CertificateBuilder builder = builder(subject(name), name, pair, Instant.now().plus(AUTHORITY_VALIDITY))
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        return new CertifiedKey(pair.getPrivate(), sign(builder, pair.getPrivate()));
+    }
+
+    /** Issues a certificate for a new key. Without {@code hosts}, it is valid only for a client. */
+    CertifiedKey issue(String name, List<String> hosts, Duration validity) throws GeneralSecurityException, IOException {
+        KeyPair pair = generate();
+        Instant expiry = Collections.min(List.of(Instant.now().plus(validity), certificate.getNotAfter().toInstant()));
+        KeyPurposeId[] purposes = hosts.isEmpty() ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
+                : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        X509v3CertificateBuilder builder = builder(certificate.getSubjectX500Principal(), name, pair, expiry)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+                .addExtension(Extension.authorityKeyIdentifier, false, new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
+        if (!hosts.isEmpty()) {
+            GeneralName[] names = hosts.stream().distinct()
+                    .map(host -> new GeneralName(HostNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                    .toArray(GeneralName[]::new);
+            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+        }
+        return new CertifiedKey(pair.getPrivate(), sign(builder, key));
+    }
+
+    /** Returns whether this authority has issued {@code other} to {@code name}. */
+    boolean hasIssued(CertifiedKey other, String name) {
+        try {
+            other.certificate.verify(certificate.getPublicKey());
+            return other.certificate.getSubjectX500Principal().equals(subject(name));
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    static CertifiedKey read(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        try {
+            KeyStore store = KeyStoreLoader.parse(KeyStoreLoader.PEM, content, "", false);
+            String alias = store.aliases().nextElement();
+            if (store.getKey(alias, new char[0]) instanceof PrivateKey key) {
+                return new CertifiedKey(key, (X509Certificate) store.getCertificate(alias));
+            }
+            throw new IOException("it has no private key");
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException(file + " is damaged (" + e.getMessage() + "). Restore it from your copy of the directory.", e);
+        }
+    }
+
+    String pem() throws GeneralSecurityException, IOException {
+        return block("PRIVATE KEY", key.getEncoded()) + certificatePem();
+    }
+
+    String certificatePem() throws GeneralSecurityException, IOException {
+        return block("CERTIFICATE", certificate.getEncoded());
+    }
+
+    private static String block(String type, byte[] der) throws IOException {
+        StringWriter text = new StringWriter();
+        try (PemWriter writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject(type, der));
+        }
+        return text.toString();
+    }
+
+    private static X500Principal subject(String name) {
+        return new X500Principal("CN=" + name);
+    }
+
+    private static KeyPair generate() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
+        return generator.generateKeyPair();
+    }
+
+    private static X509v3CertificateBuilder builder(X500Principal issuer, String name, KeyPair pair, Instant expiry) throws GeneralSecurityException, IOException {
+        return new JcaX509v3CertificateBuilder(issuer, new BigInteger(127, RANDOM).add(BigInteger.ONE), Date.from(Instant.now().minus(CLOCK_SKEW)),
+                        Date.from(expiry), subject(name), pair.getPublic())
+                .addExtension(Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+    }
+
+    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer) throws GeneralSecurityException {
+        try {
+            return new JcaX509CertificateConverter().getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
+        } catch (OperatorCreationException e) {
+            throw new GeneralSecurityException(e);
+        }
+    }
+}

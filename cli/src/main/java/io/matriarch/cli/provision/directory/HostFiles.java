@@ -1,0 +1,130 @@
+package io.matriarch.cli.provision.directory;
+
+import io.matriarch.server.config.ConfigException;
+import io.matriarch.server.config.ToolConfig;
+import io.matriarch.wire.text.ShellWords;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static io.matriarch.cli.provision.directory.PrivateFiles.property;
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+/** Writes one host's zoo.cfg and myid, and the script that installs them. */
+final class HostFiles {
+    static final String KEY = "server.pem";
+    static final String CLIENT_TRUST = "client-ca.pem";
+
+    private final Inventory inventory;
+    private final Blueprint blueprint;
+    private final Server server;
+
+    HostFiles(Inventory inventory, Server server) {
+        this.inventory = inventory;
+        this.blueprint = inventory.blueprint();
+        this.server = server;
+    }
+
+    /** {@code superuser} is the administrator's subject or digest. */
+    void write(Path directory, String superuser) throws IOException {
+        PrivateFiles.update(directory.resolve("zoo.cfg"), zooCfg(superuser), "server\\.\\d+");
+        PrivateFiles.write(directory.resolve("myid"), server.id() + "\n");
+        if (inventory.founded()) {
+            Files.deleteIfExists(directory.resolve("initialize"));
+        } else {
+            PrivateFiles.write(directory.resolve("initialize"), "");
+        }
+        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s".formatted(ShellWords.quoted(blueprint.id()), server.id(),
+                ShellWords.quoted(blueprint.prefixOn(server.host())), ShellWords.quoted(blueprint.configDirOn(server.host())),
+                ShellWords.quoted(blueprint.dataDirOn(server.host())));
+        try (InputStream script = Objects.requireNonNull(HostFiles.class.getResourceAsStream("setup.sh"))) {
+            PrivateFiles.write(directory.resolve("setup"), new String(script.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("ensemble='' id='' prefix='' conf='' data=''", variables));
+        }
+        Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Reads the zoo.cfg in {@code directory} as a server would. Returns its warnings, or throws IllegalArgumentException. */
+    List<String> checkSettings(Path directory) throws IOException {
+        if (blueprint.settings().isEmpty()) {
+            return List.of();
+        }
+        Path file = directory.resolve("check.cfg");
+        UnaryOperator<String> escaped = path -> property("", path).strip();
+        String local = escaped.apply(directory.toString());
+        PrivateFiles.write(file, PrivateFiles.read(directory.resolve("zoo.cfg"))
+                .replace("dataDir" + escaped.apply(blueprint.dataDirOn(server.host())), "dataDir" + local)
+                .replace(escaped.apply(blueprint.configDirOn(server.host())), local));
+        UnaryOperator<String> renamed = message -> message.replaceAll(Pattern.quote(file.toString()) + "(:\\d+|,? line \\d+)?", "--set");
+        try {
+            return ToolConfig.server(file).warnings().stream().map(renamed).toList();
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(renamed.apply(String.valueOf(e.getMessage())), e);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private String zooCfg(String superuser) {
+        String text = property("dataDir", blueprint.dataDirOn(server.host())) + """
+                # Servers that have lost their disks must not form a new ensemble. The file "initialize" permits the first one.
+                db.autocreate=false
+                autopurge.purgeInterval=24
+                autopurge.snapRetainCount=5
+                tickTime=2000
+                initLimit=10
+                syncLimit=5
+                4lw.commands.whitelist=srvr,mntr,ruok,isro,conf,jrnl,peer
+
+                """ + ports() + "\n" + (blueprint.tls() ? tls(superuser) : property("DigestAuthenticationProvider.superDigest", superuser));
+        StringBuilder rest = new StringBuilder("\n");
+        for (String setting : blueprint.settings()) {
+            String[] parts = setting.split("=", 2);
+            text = text.replaceFirst("(?m)^" + Pattern.quote(parts[0]) + "=.*\n", "");
+            rest.append(property(parts[0], parts[1].replace("{host}", server.host())));
+        }
+        rest.append("# Change the members with \"matriarch member\". The server moves their lines to another file.\n")
+                .append("reconfigEnabled=true\nstandaloneEnabled=false\n");
+        Stream.concat(inventory.members().stream(), Stream.of(server)).distinct()
+                .forEach(member -> rest.append(property("server." + member.id(), inventory.line(member, member.role() == Role.VOTER).text())));
+        return text + rest;
+    }
+
+    private String ports() {
+        String client = blueprint.tls() ? "secureClientPort" : "clientPort";
+        String ports = property(client, blueprint.clientPort()) + property("admin.serverPort", blueprint.adminPort());
+        return ports + (HostNames.isLoopback(server.host())
+                ? property(client + "Address", server.host()) + property("admin.serverAddress", server.host())
+                : "# On the host itself, its name may resolve to a loopback or NAT address.\nquorumListenOnAllIPs=true\n");
+    }
+
+    private String tls(String superuser) {
+        String directory = blueprint.configDirOn(server.host()) + "/";
+        return "# Clients need a certificate from the client CA. The first line allows a rollback to ZooKeeper.\n"
+                + property("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory")
+                + property("ssl.keyStore.location", directory + KEY)
+                + property("ssl.trustStore.location", directory + CLIENT_TRUST)
+                + property("X509AuthenticationProvider.superUser", superuser)
+                + """
+                admin.forceHttps=true
+                admin.needClientAuth=true
+                matriarch.admin.trustClientCa=true
+
+                # Members and the backup need a certificate from the server CA.
+                sslQuorum=true
+                sslQuorumReloadCertFiles=true
+                """
+                + property("ssl.quorum.keyStore.location", directory + KEY)
+                + property("ssl.quorum.trustStore.location", directory + ClientFiles.TRUST)
+                + property("matriarch.quorum.membersOnly", true)
+                + property("matriarch.quorum.backupSubjects", "CN=" + ClientFiles.BACKUP);
+    }
+}
