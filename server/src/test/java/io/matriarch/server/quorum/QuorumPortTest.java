@@ -290,7 +290,8 @@ class QuorumPortTest {
         int old = own.quorumPort();
         MemberConfig moved = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
         onLoop(() -> book.replace(List.of(moved), List.of()));
-        try (Socket learner = new Socket(InetAddress.getLoopbackAddress(), moved.quorumPort())) {
+        try (Socket learner = await().ignoreException(ConnectException.class)
+                .until(() -> new Socket(InetAddress.getLoopbackAddress(), moved.quorumPort()), Socket::isConnected)) {
             assertThat(events.next(Event.LearnerLinkUp.class).address()).endsWith(":" + learner.getLocalPort());
         }
         assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), old))
