@@ -122,13 +122,20 @@ class SecuredScriptsIT {
                 .distinct()
                 .toList();
         assertThat(printed).isNotEmpty();
-        printed.forEach(SecuredScriptsIT::succeed);
+        for (String command : printed) {
+            if (command.contains("ensemble status")) {
+                // Its exit code can be 1, because one server tolerates no failure.
+                assertThat(run(command).out()).as(command).contains("Server 1 leads");
+            } else {
+                succeed(command);
+            }
+        }
     }
 
     @Test
-    void check_hasNoWarningForAProtectedRoot() {
+    void checkWithAProtectedRoot_warnsOnlyOfTheRunningServer() {
         succeed("zkCli.sh --context ann setAcl / world:anyone:r,x509:CN=ann:cdrwa");
-        assertThat(succeed("matriarch server --check conf/zoo.cfg")).doesNotContain("Warnings:");
+        assertThat(succeed("matriarch server --check conf/zoo.cfg")).containsPattern("Warnings:\\s+Process \\d+ holds[^\\[]*\\[directory-lock]\\s+In effect:");
     }
 
     private static String succeed(String command) {

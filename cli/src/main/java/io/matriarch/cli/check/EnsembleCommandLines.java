@@ -1,5 +1,6 @@
 package io.matriarch.cli.check;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the {@code matriarch ensemble} commands that {@code adopt} and {@code server --check} print, with the options to run them. */
 public final class EnsembleCommandLines {
-    private static final String PLACEHOLDER = " --servers HOST:PORT,...";
+    private static final String PLACEHOLDER = "HOST:PORT,...";
 
     private final ServerConfig config;
     private final Path zooCfg;
@@ -76,7 +77,8 @@ public final class EnsembleCommandLines {
 
     /** Returns the command line for a subcommand that uses only client ports. */
     public String of(String subcommand) {
-        return line(subcommand, addressOptions());
+        String listed = contextNamesServers() || fileNamesServers() ? null : listedServers();
+        return line(subcommand, listed, listed == null && !contextNamesServers());
     }
 
     /** Returns whether {@link #verify} takes the TLS or SASL settings for the quorum port from the server's files. */
@@ -86,15 +88,11 @@ public final class EnsembleCommandLines {
 
     /** Returns the command line that compares the data of all servers. */
     public String verify() {
-        String addresses = addressOptions();
-        if (verifiesAsServer() && !addresses.equals(configOption())) {
-            // With --config, the addresses in the file would replace those of the context.
-            String listed = context == null || !addresses.isEmpty()
-                    ? addresses
-                    : serversOption(context.addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
-            addresses = configOption() + listed;
-        }
-        return line("verify --full", addresses);
+        String subcommand = "verify --full";
+        // With --config, the addresses in the file replace those of the context.
+        return verifiesAsServer()
+                ? line(subcommand, fileNamesServers() && !contextNamesServers() ? null : listedServers(), true)
+                : of(subcommand);
     }
 
     private boolean hasQuorumIdentity() {
@@ -105,17 +103,24 @@ public final class EnsembleCommandLines {
         }
     }
 
-    private String line(String subcommand, String addresses) {
-        return ("matriarch ensemble " + subcommand + addresses + " " + ShellWords.line(clientOptions)).strip();
+    private String line(String subcommand, @Nullable String listed, boolean hasConfig) {
+        return new SuggestedCommands(listed, clientOptions, hasConfig ? zooCfg : null)
+                .line(List.of(("ensemble " + subcommand).split(" ", -1)));
     }
 
-    private String addressOptions() {
-        if (servers == null && context != null && context.servers() != null) {
-            return "";
-        } else if (!config.isStandalone() && isFileUsable && namesAllClientPorts()) {
-            return configOption();
-        } else if (servers != null) {
-            return serversOption(servers);
+    private boolean contextNamesServers() {
+        return servers == null && context != null && context.servers() != null;
+    }
+
+    private boolean fileNamesServers() {
+        return !config.isStandalone() && isFileUsable && namesAllClientPorts();
+    }
+
+    private String listedServers() {
+        if (servers != null) {
+            return servers;
+        } else if (context != null && contextNamesServers()) {
+            return context.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         }
         HostPort own = ownAddress().orElse(null);
         if (!config.isStandalone() || own == null) {
@@ -123,15 +128,7 @@ public final class EnsembleCommandLines {
         }
         // A server's certificate rarely names localhost.
         String anyHost = usesTls ? "HOST" : "localhost";
-        return serversOption(new HostPort(own.host().equals("0.0.0.0") ? anyHost : own.host(), own.port()).toString());
-    }
-
-    private String configOption() {
-        return " --config " + ShellWords.quoted(zooCfg);
-    }
-
-    private static String serversOption(String addresses) {
-        return " --servers " + ShellWords.quoted(addresses);
+        return new HostPort(own.host().equals("0.0.0.0") ? anyHost : own.host(), own.port()).toString();
     }
 
     private Optional<HostPort> secureAddress() {
