@@ -138,7 +138,11 @@ public final class TlsDiagnosis {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+        Stream.Builder<Throwable> causes = Stream.builder();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes.build();
     }
 
     /** Returns null if the server responds. With TLS 1.3, it rejects the client's certificate only after the handshake. */
