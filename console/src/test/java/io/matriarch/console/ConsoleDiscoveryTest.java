@@ -1,5 +1,6 @@
 package io.matriarch.console;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +30,8 @@ class ConsoleDiscoveryTest {
                 RunningConsole console = new RunningConsole(ensemble.address(1), null, false)) {
             assertThat(console.get("overview").path("servers")).hasSize(3);
             assertThat(console.get("znode?path=/").has("error")).isFalse();
+            console.suggest(new SuggestedCommands(ensemble.address(1), List.of("--context", "/my ops"), null));
+            assertThat(console.get("overview").path("connectionOptions").asText()).contains(ensemble.address(3), "--context '/my ops'");
 
             ensemble.kill(1);
             JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure")

@@ -1,5 +1,6 @@
 package io.matriarch.console;
 
+import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
@@ -49,6 +50,10 @@ final class RunningConsole implements AutoCloseable {
         port = http.listen(new HttpPort("test port", "127.0.0.1", 0), console)
                 .join()
                 .getPort();
+    }
+
+    void suggest(SuggestedCommands commands) {
+        console.suggest(commands);
     }
 
     /** Sends a request, with headers as pairs. */

@@ -119,7 +119,7 @@ class DiscoveryTest {
                             run("safe-to-stop", "2", "--servers", all),
                             run("rolling-restart", "--servers", all)))
                     .allSatisfy(
-                            text -> assertThat(text).contains("not respond").doesNotContain("--servers", "queried"));
+                            text -> assertThat(text).contains("not respond").doesNotContain("with --servers", "to --servers", "queried"));
         }
     }
 
