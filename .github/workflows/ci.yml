@@ -36,6 +36,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends python3-kazoo python3-pure-sasl libzookeeper-mt-dev prometheus shellcheck
+          sudo DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends krb5-kdc krb5-admin-server
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -118,6 +118,8 @@ need_kubernetes() {
 
 need_kazoo() { need /usr/lib/python3/dist-packages/{kazoo=python3-kazoo,puresasl=python3-pure-sasl}; }
 
+need_kdc() { need krb5kdc=krb5-kdc kadmin.local=krb5-admin-server; }
+
 need_languages() { need python3 go=golang-go node=nodejs; }
 
 need_debootstrap() { need mmdebstrap /usr/share/keyrings/debian-archive-keyring.gpg=debian-archive-keyring; }

@@ -46,6 +46,7 @@ verify() {
     need_namespaces
     need_languages
     need_kazoo
+    need_kdc
     need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
     need_prometheus
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
@@ -68,6 +69,12 @@ release_tier() {
 unit() {
     ready
     maven package "$1" -Dtest="$2" -Dsurefire.timeout=0 "${@:3}"
+}
+
+# secured MODE: every command as a process, and the runbooks, on an ensemble that is secured in this way.
+secured() {
+    if [ "$1" = KERBEROS ]; then need_kdc; fi
+    unit cli 'SecuredCommandsTest,SecuredAccessTest,SecuredRunbooksMatrix' -Dsecured.modes="$1" -Dsecured.processes=true
 }
 
 # classes SUFFIX CLASSES|rest: prints the selection in Failsafe's syntax.

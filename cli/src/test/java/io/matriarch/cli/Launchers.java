@@ -10,13 +10,14 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /** Installs the launchers as bin/checkout and bin/installation, with the classes of this JVM. */
-final class Launchers {
+public final class Launchers {
     private Launchers() {}
 
     /** Makes {@code directory} both a built checkout and an installation. */
-    static void install(Path directory) throws IOException {
+    public static void install(Path directory) throws IOException {
         Files.copy(Path.of("../bin/matriarch"), place(directory, "bin/checkout"));
         Files.copy(Path.of("../dist/src/bin/matriarch"), place(directory, "bin/installation"));
         for (String link : List.of("libexec", "dist/src/libexec")) {
@@ -35,6 +36,11 @@ final class Launchers {
             new JarOutputStream(Files.newOutputStream(place(directory, jar)), manifest).close();
         }
         Files.createFile(place(directory, "cli/target/launcher/stamp"));
+    }
+
+    /** Returns the commands that the launchers run, for use in this JVM. */
+    public static CommandLine commandLine() {
+        return Main.commandLine();
     }
 
     private static Path place(Path directory, String name) throws IOException {

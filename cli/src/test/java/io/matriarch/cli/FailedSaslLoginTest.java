@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs commands against servers that have only TLS ports and require authentication. */
+/** Runs commands with a wrong SASL password, against servers that have only TLS ports. */
 @Timeout(180)
 @VerifyTier
-class SecuredEnsembleCommandsTest {
+class FailedSaslLoginTest {
     private static final String JAAS = "java.security.auth.login.config";
 
     @TempDir
@@ -36,7 +36,6 @@ class SecuredEnsembleCommandsTest {
 
     private final List<MatriarchServer> servers = new ArrayList<>();
     private final List<String> connection = new ArrayList<>();
-    private final int[] adminPorts = {FreePorts.next(), FreePorts.next()};
 
     @AfterEach
     void stop() {
@@ -46,35 +45,7 @@ class SecuredEnsembleCommandsTest {
     }
 
     @Test
-    void withDigest() throws Exception {
-        start("enforce.auth.enabled=true\nenforce.auth.schemes=digest\nDigestAuthenticationProvider.superDigest="
-                + DigestAuthenticationProvider.generateDigest("super:secret"));
-        String auth = "digest:" + Files.writeString(directory.resolve("auth"), "super:secret");
-        connection.addAll(List.of("--auth", auth));
-        Path backup = directory.resolve("backup");
-        run(0, "backup", "--to", backup);
-        run(0, "shell", "create", "/app");
-        run(0, "shell", "delete", "/app");
-        run(0, "backup", "--to", backup);
-
-        assertThat(run(
-                        0,
-                        "history",
-                        "/app",
-                        "--from",
-                        backup,
-                        "--client",
-                        "https://127.0.0.1:" + adminPorts[0],
-                        "--clients-from",
-                        "https://127.0.0.1:" + adminPorts[1]))
-                .contains("super", "--auth", auth, "--client-configuration")
-                .doesNotContain("cannot read", "secret");
-        assertThat(run(1, "leader")).contains("no candidates");
-        run(0, "explain");
-    }
-
-    @Test
-    void withSasl() throws Exception {
+    void failedSaslLogin_isReportedIfTheServersRequireOne() throws Exception {
         logIn("secret");
         start(
                 "authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true");
@@ -115,7 +86,6 @@ class SecuredEnsembleCommandsTest {
                         KeyStores.writeTrustStore(directory.resolve("trust.p12"), identity.certificate()),
                         KeyStores.PASSWORD);
         String common = stores
-                + stores.replace("ssl.", "ssl.quorum.")
                 + """
                 server.1=127.0.0.1:%d:%d
                 server.2=127.0.0.1:%d:%d
@@ -126,9 +96,7 @@ class SecuredEnsembleCommandsTest {
                 fips-mode=false
                 4lw.commands.whitelist=*
                 secureClientPortAddress=127.0.0.1
-                admin.serverAddress=127.0.0.1
-                admin.forceHttps=true
-                admin.needClientAuth=true
+                admin.enableServer=false
                 """.formatted(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
         List<String> addresses = new ArrayList<>();
         for (int id = 1; id <= 2; id++) {
@@ -140,8 +108,7 @@ class SecuredEnsembleCommandsTest {
                     common,
                     authentication,
                     "dataDir=" + data,
-                    "secureClientPort=" + port,
-                    "admin.serverPort=" + adminPorts[id - 1]);
+                    "secureClientPort=" + port);
             servers.add(MatriarchServer.start(ServerConfig.load(Files.write(data.resolve("zoo.cfg"), lines))));
         }
         for (MatriarchServer server : servers) {
