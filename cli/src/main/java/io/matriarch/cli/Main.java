@@ -1,17 +1,10 @@
 package io.matriarch.cli;
 
-import java.util.stream.Stream;
-import io.matriarch.cli.contact.ContextCommand;
-import io.matriarch.cli.provision.AppCommand;
-import io.matriarch.cli.provision.CertsCommand;
-import io.matriarch.cli.provision.DeployCommand;
-import io.matriarch.cli.provision.InitCommand;
-import io.matriarch.cli.provision.MemberCommand;
-
 import io.matriarch.admin.report.LimitHints;
 import io.matriarch.cli.adopt.AdoptCommand;
 import io.matriarch.cli.backup.BackupCommand;
 import io.matriarch.cli.console.ConsoleCommand;
+import io.matriarch.cli.contact.ContextCommand;
 import io.matriarch.cli.demo.DemoCommand;
 import io.matriarch.cli.disk.LogCommand;
 import io.matriarch.cli.disk.PurgeCommand;
@@ -22,6 +15,11 @@ import io.matriarch.cli.ensemble.EnsembleCommand;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.history.HistoryCommand;
 import io.matriarch.cli.option.ParserSettings;
+import io.matriarch.cli.provision.AppCommand;
+import io.matriarch.cli.provision.CertsCommand;
+import io.matriarch.cli.provision.DeployCommand;
+import io.matriarch.cli.provision.InitCommand;
+import io.matriarch.cli.provision.MemberCommand;
 import io.matriarch.cli.recover.RecoverCommand;
 import io.matriarch.cli.recover.SetAsideCommand;
 import io.matriarch.cli.restore.RestoreCommand;
@@ -31,6 +29,7 @@ import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.cli.witness.WitnessCommand;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,7 +60,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  matriarch help COMMAND             show the help for one command",
         },
         subcommands = {
-            DemoCommand.class,InitCommand.class,DeployCommand.class,AppCommand.class,CertsCommand.class,MemberCommand.class,
+            DemoCommand.class,
+            InitCommand.class,
+            DeployCommand.class,
+            AppCommand.class,
+            CertsCommand.class,
+            MemberCommand.class,
             ServerCommand.class,
             ShellCommand.class,
             SimulateCommand.class,
@@ -110,9 +114,11 @@ public final class Main implements Callable<Integer> {
 
     /** Every option of {@code server} makes it print a result instead of running a server. */
     private static boolean runsServer(String[] args) {
-        return args.length > 1 && args[0].equals("server") && Stream.of(args)
-                .takeWhile(argument -> !argument.equals("--"))
-                .noneMatch(argument -> argument.startsWith("-"));
+        return args.length > 1
+                && args[0].equals("server")
+                && Stream.of(args)
+                        .takeWhile(argument -> !argument.equals("--"))
+                        .noneMatch(argument -> argument.startsWith("-"));
     }
 
     /**

@@ -78,10 +78,11 @@ final class ServerCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         ServerHeap heap = options.heap();
         ServerCheck check = ServerCheck.of(
-                ConfigSource.of(conf),
-                heap != null ? heap : HeapLocator.forCheck(conf),
-                options.load(connection),
-                options.progress()).withCommands(conf, true, connection);
+                        ConfigSource.of(conf),
+                        heap != null ? heap : HeapLocator.forCheck(conf),
+                        options.load(connection),
+                        options.progress())
+                .withCommands(conf, true, connection);
         if (isJson) {
             out.println(CheckJson.of(check));
             out.flush();

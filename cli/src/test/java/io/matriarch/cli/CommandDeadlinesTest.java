@@ -41,7 +41,8 @@ class CommandDeadlinesTest {
     @Test
     void session() throws IOException {
         try (ServerSocket server = trickling("\0\1\0\0")) {
-            assertThatThrownBy(() -> ReadingSession.open(addressOf(server), network)).hasMessageContaining("timed out");
+            assertThatThrownBy(() -> ReadingSession.open(addressOf(server), network))
+                    .hasMessageContaining("timed out");
         }
     }
 
@@ -66,7 +67,9 @@ class CommandDeadlinesTest {
                 }
             };
             String command = "ensemble rolling-restart --restart-command true --wait 300ms --timeout 10m --servers ";
-            int exitCode = Main.commandLine().setOut(new PrintWriter(output)).execute((command + ensemble.connectString()).split(" "));
+            int exitCode = Main.commandLine()
+                    .setOut(new PrintWriter(output))
+                    .execute((command + ensemble.connectString()).split(" "));
             assertThat(exitCode).isEqualTo(1);
             assertThat(output.toString()).contains("did not rejoin", "does not respond", "aborted");
         }
@@ -82,7 +85,10 @@ class CommandDeadlinesTest {
         Thread sender = new Thread(() -> {
             try (Socket client = server.accept()) {
                 if (sends(client, start)) {
-                    Await.isTrueWithin(Duration.ofMinutes(2), Duration.ofMillis(20), () -> server.isClosed() || !sends(client, "x"));
+                    Await.isTrueWithin(
+                            Duration.ofMinutes(2),
+                            Duration.ofMillis(20),
+                            () -> server.isClosed() || !sends(client, "x"));
                 }
             } catch (IOException e) {
                 // The test has ended.

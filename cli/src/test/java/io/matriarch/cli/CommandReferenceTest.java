@@ -18,8 +18,8 @@ class CommandReferenceTest {
             "<!-- CommandReferenceTest generates the rest of this page from the help texts. -->\n\n";
     private static final String REGENERATE =
             "mvn test -pl cli -am -Dtest=CommandReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.rewrite=true";
-    private static final Set<String> COMMON_OPTIONS =
-            Set.of("--auth", "--client-configuration", "--config", "--context", "--json", "--plain", "--servers", "--timeout");
+    private static final Set<String> COMMON_OPTIONS = Set.of(
+            "--auth", "--client-configuration", "--config", "--context", "--json", "--plain", "--servers", "--timeout");
 
     @Test
     void pageMatchesTheHelpTexts() throws IOException {

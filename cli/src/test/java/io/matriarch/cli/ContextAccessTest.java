@@ -1,25 +1,18 @@
 package io.matriarch.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleMembers;
 import io.matriarch.admin.observer.ObserverConnection;
 import io.matriarch.admin.observer.QuorumConnector;
-import io.matriarch.server.config.ToolConfig;
-
-import io.matriarch.admin.connection.Network;
-import static io.matriarch.harness.await.Await.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.junit.VerifyTier;
-import io.matriarch.server.DryStart;
 import io.matriarch.server.MatriarchServer;
-import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.ToolConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,18 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs commands with only a context against servers whose lines do not name their TLS ports. */
 @Timeout(240)
@@ -75,17 +62,42 @@ class ContextAccessTest {
         run(0, "explain");
         String copy = directory.resolve("copy").toString();
         run(0, "backup", "--to", copy);
-        assertThat(run(0, "history", "/app", "--all", "--from", directory.resolve("data1").toString()))
+        assertThat(run(
+                        0,
+                        "history",
+                        "/app",
+                        "--all",
+                        "--from",
+                        directory.resolve("data1").toString()))
                 .contains("--path /app --context " + directory + " --deleted-until");
-        assertThat(run(0, "restore", "--from", copy, "--at", "latest", "--no-wait", "--save-dir", directory.toString(), "--yes"))
+        assertThat(run(
+                        0,
+                        "restore",
+                        "--from",
+                        copy,
+                        "--at",
+                        "latest",
+                        "--no-wait",
+                        "--save-dir",
+                        directory.toString(),
+                        "--yes"))
                 .contains("--context " + directory);
-        run(0, "restore", "--from", copy, "--at", "latest", "--data-dir", directory.resolve("offline").toString());
+        run(
+                0,
+                "restore",
+                "--from",
+                copy,
+                "--at",
+                "latest",
+                "--data-dir",
+                directory.resolve("offline").toString());
     }
 
     @Test
     void theShellAddsAMemberWithoutAClientPort() throws Exception {
         start(false);
-        assertThat(run(0, "shell", "reconfig", "-add", spareObserver())).contains("server.1=", "server.2=", "server.9=");
+        assertThat(run(0, "shell", "reconfig", "-add", spareObserver()))
+                .contains("server.1=", "server.2=", "server.9=");
     }
 
     @Test
@@ -95,24 +107,32 @@ class ContextAccessTest {
         assertThat(run(1, "backup", "--to", directory.resolve("copy").toString()))
                 .contains("refused", "backupSubjects")
                 .doesNotContain("no leader");
-        Path zooCfg = Files.writeString(directory.resolve("backup.cfg"), "sslQuorum=true\n" + stores("ssl.quorum.", "backup"));
+        Path zooCfg = Files.writeString(
+                directory.resolve("backup.cfg"), "sslQuorum=true\n" + stores("ssl.quorum.", "backup"));
         ToolConfig.Observer settings = new ToolConfig.Observer(zooCfg, null);
         QuorumConnector connector = QuorumConnector.of(settings, new Network(null, 30_000));
         Files.writeString(key, "");
         assertThat(connector.withRenewedKeys(settings)).isSameAs(connector);
         Files.writeString(key, clientPem("backup"));
         EnsembleMembers members = EnsembleMembers.read(directory.resolve("data1/zoo.cfg"), true);
-        ObserverConnection.join(members.quorumAddresses(), 99, connector.withRenewedKeys(settings), joined -> joined).close();
+        ObserverConnection.join(members.quorumAddresses(), 99, connector.withRenewedKeys(settings), joined -> joined)
+                .close();
     }
 
     private void assertMembersAreFound() {
         String second = "127.0.0.2:" + securePort;
         assertThat(run(0, "ensemble verify")).contains(second);
-        assertThat(run(0, "ensemble verify", "--config", directory.resolve("data1/zoo.cfg").toString())).contains(second);
+        assertThat(run(
+                        0,
+                        "ensemble verify",
+                        "--config",
+                        directory.resolve("data1/zoo.cfg").toString()))
+                .contains(second);
     }
 
     private String clientPem(String name) throws Exception {
-        return ca.issue(name, 100, Extension.alternativeNames("dns:" + name + ".invalid")).pem();
+        return ca.issue(name, 100, Extension.alternativeNames("dns:" + name + ".invalid"))
+                .pem();
     }
 
     private static String spareObserver() {
@@ -121,7 +141,10 @@ class ContextAccessTest {
 
     private void start(boolean hasPlaintext) throws Exception {
         Files.writeString(directory.resolve("ca.pem"), ca.certificatePem());
-        Files.writeString(directory.resolve("server.pem"), ca.issue("server", 100, Extension.alternativeNames("ip:127.0.0.1,ip:127.0.0.2,dns:localhost")).pem());
+        Files.writeString(
+                directory.resolve("server.pem"),
+                ca.issue("server", 100, Extension.alternativeNames("ip:127.0.0.1,ip:127.0.0.2,dns:localhost"))
+                        .pem());
         for (String name : List.of("admin", "backup")) {
             Files.writeString(directory.resolve(name + ".pem"), clientPem(name));
         }
@@ -170,11 +193,14 @@ class ContextAccessTest {
                 forceSync=no
                 preAllocSize=64
                 """.formatted(data, id, securePort, id, FreePorts.next());
-        return ServerConfig.load(Files.write(data.resolve("zoo.cfg"), List.of(settings, members, stores("ssl.", "server"), stores("ssl.quorum.", "server"))));
+        return ServerConfig.load(Files.write(
+                data.resolve("zoo.cfg"),
+                List.of(settings, members, stores("ssl.", "server"), stores("ssl.quorum.", "server"))));
     }
 
     private String stores(String prefix, String name) {
-        return prefix + "keyStore.location=" + directory.resolve(name + ".pem") + "\n" + prefix + "trustStore.location=" + directory.resolve("ca.pem");
+        return prefix + "keyStore.location=" + directory.resolve(name + ".pem") + "\n" + prefix + "trustStore.location="
+                + directory.resolve("ca.pem");
     }
 
     private String run(int exitCode, String command, String... arguments) {

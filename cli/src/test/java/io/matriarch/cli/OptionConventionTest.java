@@ -37,7 +37,12 @@ class OptionConventionTest {
             "ensemble",
             "purge",
             "set-aside",
-            "init", "deploy", "app", "certs", "member", "adopt",
+            "init",
+            "deploy",
+            "app",
+            "certs",
+            "member",
+            "adopt",
             "bench",
             "soak",
             "build",
@@ -143,7 +148,7 @@ class OptionConventionTest {
     void commandsThatConnect_shareOneDeclaration(String command) {
         CommandSpec spec = spec(command);
         // The subcommands of app and certs connect as the administrator of their directory.
-if (!OFFLINE.contains(spec.name()) && !command.matches("matriarch (context|app|certs).*")) {
+        if (!OFFLINE.contains(spec.name()) && !command.matches("matriarch (context|app|certs).*")) {
             parse(command, "--servers", "a:1,b", "--servers", "c", "--auth", "digest:A", "--client-configuration", "f");
             assertThat(mixins(spec)).contains("ConnectionOptions");
         }

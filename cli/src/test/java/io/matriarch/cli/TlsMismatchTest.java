@@ -40,10 +40,13 @@ class TlsMismatchTest {
         TestIdentity other = TestIdentity.root("other");
         Files.writeString(directory.resolve("ca.pem"), ca.certificatePem());
         Files.writeString(directory.resolve("other.pem"), other.certificatePem());
-        Files.writeString(directory.resolve("server.pem"), ca.issue("server", 30).pem());
+        Files.writeString(
+                directory.resolve("server.pem"), ca.issue("server", 30).pem());
         Files.writeString(directory.resolve("ann.pem"), ca.issue("ann", 30).pem());
-        Files.writeString(directory.resolve("stranger.pem"), other.issue("stranger", 30).pem());
-        server = MatriarchServer.start(ServerConfig.load(Files.writeString(directory.resolve("zoo.cfg"), """
+        Files.writeString(
+                directory.resolve("stranger.pem"), other.issue("stranger", 30).pem());
+        server = MatriarchServer.start(ServerConfig.load(Files.writeString(
+                directory.resolve("zoo.cfg"), """
                 dataDir=%1$s/data
                 admin.enableServer=false
                 nio.sessionlessCnxnTimeout=600000
@@ -71,7 +74,8 @@ class TlsMismatchTest {
         "127.0.0.1, true,  ann,      other, must contain the servers' CA",
         "localhost, true,  ann,      ca,    does not name the host localhost"
     })
-    void commandsNameTheCause(String host, boolean isTlsPort, String key, String trust, String cause) throws IOException {
+    void commandsNameTheCause(String host, boolean isTlsPort, String key, String trust, String cause)
+            throws IOException {
         String options = "--servers " + host + ":" + (isTlsPort ? server.secureClientPort() : server.clientPort())
                 + (trust == null ? "" : " --client-configuration " + settings(key, trust, false));
         for (String command : List.of(
@@ -89,7 +93,8 @@ class TlsMismatchTest {
         String shell = "shell --wait 10m --servers 127.0.0.1:" + server.secureClientPort() + " --client-configuration ";
         assertThat(failure(shell + settings("ann", "ca", true) + " ls /"))
                 .contains("does not name the host localhost", "zookeeper.sasl.client=false");
-        assertThat(run(shell + settings("ann", "ca", false) + " ls /", new StringWriter())).isZero();
+        assertThat(run(shell + settings("ann", "ca", false) + " ls /", new StringWriter()))
+                .isZero();
     }
 
     @Test

@@ -1,8 +1,5 @@
 package io.matriarch.console;
 
-import io.matriarch.server.admin.PageServer;
-import java.util.ArrayList;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,6 +24,7 @@ import io.matriarch.console.stream.Streams;
 import io.matriarch.console.znode.Writes;
 import io.matriarch.console.znode.ZnodeHistory;
 import io.matriarch.console.znode.Znodes;
+import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.http.BodyTooLargeException;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
@@ -39,6 +37,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -323,16 +322,20 @@ final class Api {
 
     private static List<Credentials> credentials(HttpRequest request) throws ApiException {
         List<Credentials> all = new ArrayList<>();
-request.identities().stream().map(PageServer.Proof::of).forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
-String text = request.header(CREDENTIALS);
-if (text == null) { return all; }
+        request.identities().stream()
+                .map(PageServer.Proof::of)
+                .forEach(proof -> all.add(Credentials.of(proof.scheme(), proof.secret())));
+        String text = request.header(CREDENTIALS);
+        if (text == null) {
+            return all;
+        }
         int colon = text.indexOf(':');
         if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
             throw ApiException.badRequest(
                     CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
         }
         all.add(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
-return all;
+        return all;
     }
 
     // --- responses ---

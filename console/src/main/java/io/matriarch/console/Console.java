@@ -1,8 +1,8 @@
 package io.matriarch.console;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.console.access.SessionPool;
 import io.matriarch.console.candidates.Candidates;
 import io.matriarch.console.ensemble.Clients;
@@ -91,8 +91,8 @@ final class Console implements HttpHandler, AutoCloseable {
         this.prefix = prefix;
         this.monitor = new EnsembleMonitor(network, servers, name);
         // On an admin port, sessions stay on the server that hosts the console.
-        this.callers =
-                new SessionPool(server == null ? monitor::addresses : () -> servers, network.access(), userSettings, server);
+        this.callers = new SessionPool(
+                server == null ? monitor::addresses : () -> servers, network.access(), userSettings, server);
         this.streams = new Streams(callers, monitor, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
                 monitor,

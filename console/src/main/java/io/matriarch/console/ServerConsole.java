@@ -1,21 +1,20 @@
 package io.matriarch.console;
 
-import io.matriarch.console.znode.ChangeLog;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.console.znode.ChangeLog;
 import io.matriarch.server.admin.AdminPage;
 import io.matriarch.server.admin.PageServer;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.election.HostPort;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the console on a server's admin port. */
 public final class ServerConsole implements AdminPage {
@@ -36,7 +35,11 @@ public final class ServerConsole implements AdminPage {
     public Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
         HostPort here = server.clientAddress();
         Console console = new Console(
-                new Network(null, TIMEOUT_MILLIS, anonymous(), server.isTlsOnly() ? (to, word) -> answer(server, to, word) : null),
+                new Network(
+                        null,
+                        TIMEOUT_MILLIS,
+                        anonymous(),
+                        server.isTlsOnly() ? (to, word) -> answer(server, to, word) : null),
                 null,
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
@@ -57,13 +60,19 @@ public final class ServerConsole implements AdminPage {
         };
     }
 
-/** Runs words for this server in the process. The console has no certificate for the TLS ports of the others. */
-private static @Nullable String answer(PageServer server, Address to, String word) throws IOException {
-HostPort here = server.clientAddress();
-if (to.port() != here.port()) { return null; }
-if (!to.host().equals(here.host())) { throw new IOException("the built-in console cannot query another server over TLS; run 'matriarch console'"); }
-String response = ChangeLog.await(server.answerWord(word), null);
-if (response == null) { throw new IOException("the server did not respond in time"); }
-return response;
-}
+    /** Runs words for this server in the process. The console has no certificate for the TLS ports of the others. */
+    private static @Nullable String answer(PageServer server, Address to, String word) throws IOException {
+        HostPort here = server.clientAddress();
+        if (to.port() != here.port()) {
+            return null;
+        }
+        if (!to.host().equals(here.host())) {
+            throw new IOException("the built-in console cannot query another server over TLS; run 'matriarch console'");
+        }
+        String response = ChangeLog.await(server.answerWord(word), null);
+        if (response == null) {
+            throw new IOException("the server did not respond in time");
+        }
+        return response;
+    }
 }

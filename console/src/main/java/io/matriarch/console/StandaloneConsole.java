@@ -1,11 +1,9 @@
 package io.matriarch.console;
 
-import java.util.stream.Stream;
-
-import io.matriarch.keys.internal.KeyStoreLoader;
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
+import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.http.HttpPort;
@@ -18,9 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +102,10 @@ public final class StandaloneConsole implements AutoCloseable {
 
     private static Gate tlsGate(Path file, String password, Consumer<String> warnings) throws TlsException {
         String detected = KeyStoreLoader.typeOf(file);
-KeyStoreFile.Type type = Stream.of(KeyStoreFile.Type.values()).filter(known -> known.name().equals(detected)).findFirst().orElse(KeyStoreFile.Type.PKCS12);
+        KeyStoreFile.Type type = Stream.of(KeyStoreFile.Type.values())
+                .filter(known -> known.name().equals(detected))
+                .findFirst()
+                .orElse(KeyStoreFile.Type.PKCS12);
 
         KeyStoreFile store = new KeyStoreFile(file, password, type);
         QuorumTls tls = new QuorumTls(

@@ -1,11 +1,11 @@
 package io.matriarch.console;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.discovery.ClassicEnsemble;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.wire.text.Hex;
@@ -31,7 +31,8 @@ class ConsoleDiscoveryTest {
             assertThat(console.get("overview").path("servers")).hasSize(3);
             assertThat(console.get("znode?path=/").has("error")).isFalse();
             console.suggest(new SuggestedCommands(ensemble.address(1), List.of("--context", "/my ops"), null));
-            assertThat(console.get("overview").path("connectionOptions").asText()).contains(ensemble.address(3), "--context '/my ops'");
+            assertThat(console.get("overview").path("connectionOptions").asText())
+                    .contains(ensemble.address(3), "--context '/my ops'");
 
             ensemble.kill(1);
             JsonNode overview = await().until(() -> console.get("overview"), json -> !json.at("/servers/0/failure")

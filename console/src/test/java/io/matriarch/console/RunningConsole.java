@@ -1,11 +1,11 @@
 package io.matriarch.console;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.server.http.HttpPort;
 import io.matriarch.server.http.HttpServer;
 import java.io.IOException;

@@ -1,19 +1,19 @@
 package org.apache.zookeeper;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.zookeeper.client.ConnectStringParser;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
-import java.util.concurrent.CountDownLatch;
-import java.nio.file.Path;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.ClientAccess;
-import io.matriarch.cli.contact.ScriptContexts;
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.contact.ScriptContexts;
 import io.matriarch.cli.shell.ZkCliExtensions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.jspecify.annotations.Nullable;
 
 /** ZooKeeper's shell with contexts, and with the additional commands and command names of {@code matriarch shell}. */
 final class ExtendedZooKeeperMain extends ZooKeeperMain {
@@ -50,7 +50,10 @@ final class ExtendedZooKeeperMain extends ZooKeeperMain {
                 super.connectToZK(servers);
             } else {
                 String file = cl.getOption("client-configuration");
-                open(servers, ZkCli.exitIfInvalid(() -> ScriptContexts.sessionAccess(context, file == null ? null : Path.of(file))));
+                open(
+                        servers,
+                        ZkCli.exitIfInvalid(
+                                () -> ScriptContexts.sessionAccess(context, file == null ? null : Path.of(file))));
             }
         } catch (IOException e) {
             reportTlsMismatch();

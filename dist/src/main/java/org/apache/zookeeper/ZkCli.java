@@ -1,14 +1,9 @@
 package org.apache.zookeeper;
 
-import org.apache.zookeeper.server.ExitCode;
-import java.util.function.Supplier;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.List;
-import io.matriarch.cli.contact.ScriptContexts;
-import io.matriarch.cli.contact.Contexts;
-import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.Start;
+import io.matriarch.cli.contact.Context;
+import io.matriarch.cli.contact.Contexts;
+import io.matriarch.cli.contact.ScriptContexts;
 import io.matriarch.cli.option.ArgumentEncoding;
 import io.matriarch.cli.shell.LineEditor;
 import io.matriarch.cli.shell.ZkCliExtensions;
@@ -18,7 +13,11 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.zookeeper.server.ExitCode;
 import org.apache.zookeeper.util.ServiceUtils;
 
 /**
@@ -47,10 +46,16 @@ final class ZkCli {
         ArgumentEncoding.exitIfDamaged(arguments);
         ZkCliArguments parsed = ZkCliArguments.parse(arguments);
         ScriptContexts contexts = new ScriptContexts(parsed.context());
-        Context context = exitIfInvalid(() -> Optional.ofNullable(contexts.select(parsed.servers()))).orElse(null);
+        Context context = exitIfInvalid(() -> Optional.ofNullable(contexts.select(parsed.servers())))
+                .orElse(null);
         List<String> words = new ArrayList<>(parsed.words());
         if (parsed.hasMatriarchOption()) {
-            words.addAll(0, List.of("shell", "--context", context == null ? Contexts.NONE : context.file().toString()));
+            words.addAll(
+                    0,
+                    List.of(
+                            "shell",
+                            "--context",
+                            context == null ? Contexts.NONE : context.file().toString()));
             Start.main(words.toArray(String[]::new));
             return;
         }

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param servers the connect string, if the arguments have one
  * @param hasMatriarchOption whether {@code words} has an option that only {@code matriarch shell} knows
  */
-record ZkCliArguments(List<String> words, @Nullable String context, @Nullable String servers, boolean hasMatriarchOption) {
+record ZkCliArguments(
+        List<String> words,
+        @Nullable String context,
+        @Nullable String servers,
+        boolean hasMatriarchOption) {
     /** Deviation: zkCli ignores options that it does not know, so {@code --servers=HOST} would connect to localhost. */
     static ZkCliArguments parse(String[] arguments) {
         List<String> words = new ArrayList<>(List.of(arguments));
@@ -46,7 +50,9 @@ record ZkCliArguments(List<String> words, @Nullable String context, @Nullable St
         String value = fallback;
         for (int i = 0; i < words.size(); i++) {
             String[] parts = words.get(i).split("=", 2);
-            if (parts[0].matches(namePattern) && ZkCliExtensions.isShellOption(parts[0]) && (parts.length == 2 || i + 1 < words.size())) {
+            if (parts[0].matches(namePattern)
+                    && ZkCliExtensions.isShellOption(parts[0])
+                    && (parts.length == 2 || i + 1 < words.size())) {
                 value = parts.length == 2 ? parts[1] : words.get(i + 1);
             }
         }

@@ -1,5 +1,9 @@
 package io.matriarch.dist;
 
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
@@ -20,13 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import static io.matriarch.harness.await.Await.await;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Runs {@code init}, {@code deploy}, {@code app}, {@code certs} and {@code member} from the tarball, with loopback addresses as hosts. */
 @EnabledOnOs(OS.LINUX)
 class EnsembleLifeIT {
@@ -68,11 +69,17 @@ class EnsembleLifeIT {
 
     private Optional<ProcessHandle> server(int host) throws IOException {
         Path file = work.resolve("ensemble/local/127.0.0." + host + "/data/zookeeper_server.pid");
-        return Files.exists(file) ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).filter(process -> process.info().command().isPresent()) : Optional.empty();
+        return Files.exists(file)
+                ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
+                        .filter(process -> process.info().command().isPresent())
+                : Optional.empty();
     }
 
     private ProcessCommand command(String line) {
-        return ProcessCommand.shell(line).in(work).firstOnPath(installation.file("bin")).withJavaHome()
+        return ProcessCommand.shell(line)
+                .in(work)
+                .firstOnPath(installation.file("bin"))
+                .withJavaHome()
                 .env(Map.of("XDG_CONFIG_HOME", work.toString(), "MATRIARCH_CONTEXT", "", "MATRIARCH_CLASSES", "none"));
     }
 
@@ -87,15 +94,22 @@ class EnsembleLifeIT {
     }
 
     private void followPrintedSteps(String arguments) {
-        List<String> steps = run("matriarch init --client-port %d --quorum-port %d --election-port %d --admin-port %d %s"
-                .formatted(port, FreePorts.next(), FreePorts.next(), FreePorts.next(), arguments))
-                .lines().filter(line -> line.startsWith("  matriarch ")).toList();
+        List<String> steps =
+                run("matriarch init --client-port %d --quorum-port %d --election-port %d --admin-port %d %s"
+                                .formatted(port, FreePorts.next(), FreePorts.next(), FreePorts.next(), arguments))
+                        .lines()
+                        .filter(line -> line.startsWith("  matriarch "))
+                        .toList();
         assertThat(steps.stream().map(this::run).toList()).hasSize(4).last().isEqualTo("leading\n");
     }
 
     /** Connects with ZooKeeper's own client and key reader. */
     private ZooKeeper application() throws Exception {
-        ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 40_000, event -> {}, new ZKClientConfig(work.resolve("ensemble/apps/billing/client.properties")));
+        ZooKeeper client = new ZooKeeper(
+                "127.0.0.1:" + port,
+                40_000,
+                event -> {},
+                new ZKClientConfig(work.resolve("ensemble/apps/billing/client.properties")));
         await().until(() -> client.getState().isConnected());
         return client;
     }
@@ -108,7 +122,8 @@ class EnsembleLifeIT {
         ZooKeeper before = application();
         try {
             for (String path : List.of("/other", "/zookeeper/quota/billing")) {
-                assertThatThrownBy(() -> before.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)).isInstanceOf(KeeperException.NoAuthException.class);
+                assertThatThrownBy(() -> before.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
             }
             run("matriarch certs rotate");
             assertThat(refused("matriarch certs rotate --finish")).contains("CN=billing");
@@ -119,14 +134,18 @@ class EnsembleLifeIT {
         try {
             after.create("/billing/alive", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
             run("matriarch certs rotate --finish");
-            assertThat(refused("cp ensemble/apps/billing/ca.pem old && matriarch shell --context ./old ls /")).contains("certificate");
+            assertThat(refused("cp ensemble/apps/billing/ca.pem old && matriarch shell --context ./old ls /"))
+                    .contains("certificate");
             run("matriarch certs renew");
             assertThat(refused("matriarch certs status")).contains("CN=billing at");
 
             kill(server(2).orElseThrow());
             assertThat(refused("matriarch member remove 127.0.0.3")).contains("quorum");
-            assertThat(run("matriarch member replace 127.0.0.2 127.0.0.4")).contains("Voters: 1 (127.0.0.1), 3 (127.0.0.3), 4 (127.0.0.4)\n");
-            assertThat(run("matriarch shell --context ensemble/apps/billing --servers 127.0.0.4:" + port + " ls /billing")).contains("alive");
+            assertThat(run("matriarch member replace 127.0.0.2 127.0.0.4"))
+                    .contains("Voters: 1 (127.0.0.1), 3 (127.0.0.3), 4 (127.0.0.4)\n");
+            assertThat(run("matriarch shell --context ensemble/apps/billing --servers 127.0.0.4:" + port
+                            + " ls /billing"))
+                    .contains("alive");
         } finally {
             after.close();
         }
@@ -137,24 +156,35 @@ class EnsembleLifeIT {
     @Test
     void aPlaintextEnsemble_growsFromOne_andEveryCommandCanBeRepeated() throws Exception {
         followPrintedSteps("--plaintext 127.0.0.1");
-        assertThat(refused("matriarch shell --context none --servers 127.0.0.1:" + port + " ls /billing")).contains("permission");
+        assertThat(refused("matriarch shell --context none --servers 127.0.0.1:" + port + " ls /billing"))
+                .contains("permission");
         assertThat(refused("matriarch member remove 1")).contains("last voter");
-        try (ChildProcess interrupted = command("exec matriarch member add 127.0.0.2").start()) {
+        try (ChildProcess interrupted =
+                command("exec matriarch member add 127.0.0.2").start()) {
             interrupted.awaitLine("started server 2");
             interrupted.process().destroyForcibly().waitFor();
         }
-        for (String step : List.of("member add 127.0.0.2", "member add 127.0.0.3", "member remove 1", "member add 127.0.0.1", "app add billing", "deploy")) {
+        for (String step : List.of(
+                "member add 127.0.0.2",
+                "member add 127.0.0.3",
+                "member remove 1",
+                "member add 127.0.0.1",
+                "app add billing",
+                "deploy")) {
             assertThat(run("matriarch " + step)).isEqualTo(run("matriarch " + step));
         }
         kill(server(3).orElseThrow());
         run("rm -r ensemble/local/127.0.0.3 && matriarch deploy && matriarch ensemble verify");
-        assertThat(run("matriarch shell config")).contains("server.4=127.0.0.1").doesNotContain("server.1", "observer", "weight");
+        assertThat(run("matriarch shell config"))
+                .contains("server.4=127.0.0.1")
+                .doesNotContain("server.1", "observer", "weight");
     }
 
     @Test
     void aHostWithOtherData_isLeftAlone() throws IOException {
         run("matriarch init 127.0.0.1 127.0.0.2");
-        Path log = Files.createDirectories(work.resolve("ensemble/local/127.0.0.2/data/version-2")).resolve("log.1");
+        Path log = Files.createDirectories(work.resolve("ensemble/local/127.0.0.2/data/version-2"))
+                .resolve("log.1");
         Files.writeString(log, "data");
         assertThat(refused("matriarch deploy")).contains("127.0.0.2", "another server");
         assertThat(log).hasContent("data");

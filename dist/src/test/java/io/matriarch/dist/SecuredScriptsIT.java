@@ -33,10 +33,12 @@ class SecuredScriptsIT {
         write("server-ca.pem", servers.certificatePem());
         write("client-ca.pem", clients.certificatePem());
         write("server.pem", servers.issue("server", 365).pem());
-        for (Map.Entry<String, TestIdentity> user : Map.of("conf", clients, "ann", clients, "stranger", servers).entrySet()) {
+        for (Map.Entry<String, TestIdentity> user :
+                Map.of("conf", clients, "ann", clients, "stranger", servers).entrySet()) {
             String name = user.getKey();
             write(name + "/client.pem", user.getValue().issue(name, 365).pem());
-            String settings = """
+            String settings =
+                    """
                     zookeeper.client.secure=true
                     zookeeper.sasl.client=false
                     zookeeper.ssl.keyStore.location=%s
@@ -72,11 +74,13 @@ class SecuredScriptsIT {
                 admin.needClientAuth=true
                 matriarch.admin.trustClientCa=true
                 4lw.commands.whitelist=srvr,mntr,ruok,isro,conf,jrnl,peer
-                """.formatted(installation.file(""), installation.port(), FreePorts.next(), FreePorts.next(), FreePorts.next()));
+                """.formatted(
+                installation.file(""), installation.port(), FreePorts.next(), FreePorts.next(), FreePorts.next()));
         // The script then connects to localhost, which the certificate does not name.
         write("conf/any.cfg", "secureClientPort=" + installation.port());
         assertThat(succeed("zkServer.sh start")).contains("STARTED");
-        await().atMost(Duration.ofMinutes(1)).until(() -> run("zkServer.sh status").exit() == 0);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> run("zkServer.sh status").exit() == 0);
     }
 
     @AfterAll
@@ -114,9 +118,15 @@ class SecuredScriptsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"adopt conf --client-configuration ann/client.properties", "adopt conf --context ann", "server --check conf/zoo.cfg"})
+    @CsvSource({
+        "adopt conf --client-configuration ann/client.properties",
+        "adopt conf --context ann",
+        "server --check conf/zoo.cfg"
+    })
     void printedCommandsRun(String arguments) {
-        List<String> printed = succeed("matriarch " + arguments).replaceAll("\\\\\n *", "").lines()
+        List<String> printed = succeed("matriarch " + arguments)
+                .replaceAll("\\\\\n *", "")
+                .lines()
                 .map(String::strip)
                 .filter(line -> line.matches("matriarch ensemble (status|verify) .*"))
                 .distinct()
@@ -135,7 +145,8 @@ class SecuredScriptsIT {
     @Test
     void checkWithAProtectedRoot_warnsOnlyOfTheRunningServer() {
         succeed("zkCli.sh --context ann setAcl / world:anyone:r,x509:CN=ann:cdrwa");
-        assertThat(succeed("matriarch server --check conf/zoo.cfg")).containsPattern("Warnings:\\s+Process \\d+ holds[^\\[]*\\[directory-lock]\\s+In effect:");
+        assertThat(succeed("matriarch server --check conf/zoo.cfg"))
+                .containsPattern("Warnings:\\s+Process \\d+ holds[^\\[]*\\[directory-lock]\\s+In effect:");
     }
 
     private static String succeed(String command) {
@@ -145,7 +156,8 @@ class SecuredScriptsIT {
     }
 
     private static Answer run(String command) {
-        return Installation.run(installation.prepared(ProcessCommand.shell(command)).firstOnPath(installation.file("bin")));
+        return Installation.run(
+                installation.prepared(ProcessCommand.shell(command)).firstOnPath(installation.file("bin")));
     }
 
     private static void write(String name, String text) throws IOException {

@@ -1,9 +1,8 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.internal.client.ClientConfigView;
-
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.internal.FipsMode;
+import io.matriarch.candidate.internal.client.ClientConfigView;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -86,7 +85,8 @@ record SecurityProperties(
     /** Opens a separate session with the same servers and credentials. */
     ZooKeeper newClient(CandidateProperties properties) throws IOException {
         int timeoutMillis = Math.toIntExact(properties.sessionTimeout().toMillis());
-        ZooKeeper client = new ZooKeeper(properties.servers(), timeoutMillis, event -> {}, ClientConfigView.forClient(clientConfig()));
+        ZooKeeper client = new ZooKeeper(
+                properties.servers(), timeoutMillis, event -> {}, ClientConfigView.forClient(clientConfig()));
         String credentials = auth.credentials();
         if (credentials != null && !credentials.isEmpty()) {
             client.addAuthInfo(auth.scheme(), credentials.getBytes(StandardCharsets.UTF_8));

@@ -15,16 +15,16 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.StaticHostProvider;
-import org.apache.zookeeper.proto.ReconfigRequest;
-import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
+import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +69,21 @@ public final class BatchClient extends ZooKeeper {
     }
 
     /** Starts to connect to one server, and sends {@code password} with the request for a new session. Allows read-only mode. */
-public BatchClient(String server, int timeoutMillis, Watcher watcher, byte[] password, ZKClientConfig config) throws IOException {
-super(server, timeoutMillis, watcher, 0, password, true, new StaticHostProvider(new ConnectStringParser(server).getServerAddresses()), config);
-chroot = "";
-}
+    public BatchClient(String server, int timeoutMillis, Watcher watcher, byte[] password, ZKClientConfig config)
+            throws IOException {
+        super(
+                server,
+                timeoutMillis,
+                watcher,
+                0,
+                password,
+                true,
+                new StaticHostProvider(new ConnectStringParser(server).getServerAddresses()),
+                config);
+        chroot = "";
+    }
 
-/** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
+    /** Starts to connect, like ZooKeeper's constructor. The client accepts responses of 64 MB even if {@code jute.maxbuffer} is lower. */
     public static BatchClient open(
             String servers, int timeoutMillis, Watcher watcher, boolean isReadOnly, ZKClientConfig config)
             throws IOException {
@@ -92,15 +101,19 @@ chroot = "";
     }
 
     /** Changes the membership like ZooKeeperAdmin, which cannot be the superclass because it has no constructor with a password. */
-public byte[] reconfigure(@Nullable String joining, @Nullable String leaving, @Nullable String members, long fromVersion, Stat stat) throws KeeperException, InterruptedException {
-GetDataResponse response = new GetDataResponse();
-Code code = submit(OpCode.RECONFIG, new ReconfigRequest(joining, leaving, members, fromVersion), response);
-if (code != Code.OK) { throw KeeperException.create(code, ""); }
-stat.copyFrom(response.getStat());
-return response.getData();
-}
+    public byte[] reconfigure(
+            @Nullable String joining, @Nullable String leaving, @Nullable String members, long fromVersion, Stat stat)
+            throws KeeperException, InterruptedException {
+        GetDataResponse response = new GetDataResponse();
+        Code code = submit(OpCode.RECONFIG, new ReconfigRequest(joining, leaving, members, fromVersion), response);
+        if (code != Code.OK) {
+            throw KeeperException.create(code, "");
+        }
+        stat.copyFrom(response.getStat());
+        return response.getData();
+    }
 
-/** Returns {@code path} and its descendants, level by level, if one response holds all of them. */
+    /** Returns {@code path} and its descendants, level by level, if one response holds all of them. */
     public Optional<List<String>> tryListSubtree(String path) throws KeeperException, InterruptedException {
         PathUtils.validatePath(path);
         if (!offersBatches(path)) {

@@ -1,22 +1,19 @@
 package io.matriarch.admin.connection;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-
-import io.matriarch.candidate.internal.client.ClientConfigView;
-import io.matriarch.candidate.internal.client.ClientKeyStores;
-import java.util.Map;
-
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.TlsSocket;
 import io.matriarch.candidate.internal.FipsMode;
+import io.matriarch.candidate.internal.client.ClientConfigView;
+import io.matriarch.candidate.internal.client.ClientKeyStores;
+import io.matriarch.candidate.internal.client.ClientLogin;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
-import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +23,20 @@ import org.jspecify.annotations.Nullable;
  * @param credentials sent on each connection
  */
 public record ClientAccess(ZKClientConfig settings, List<Credentials> credentials) {
-    public ClientAccess { settings = ClientConfigView.forClient(settings); }
+    public ClientAccess {
+        settings = ClientConfigView.forClient(settings);
+    }
 
-/** Returns a view of {@code settings} with other values for some properties. A null value hides the property. */
-public static ZKClientConfig overriding(ZKClientConfig settings, Map<String, @Nullable String> overrides) {
-ClientConfigView view = ClientConfigView.of(settings);
-for (String key : overrides.keySet()) { view = view.with(key, overrides.get(key)); }
-return view;
-}
+    /** Returns a view of {@code settings} with other values for some properties. A null value hides the property. */
+    public static ZKClientConfig overriding(ZKClientConfig settings, Map<String, @Nullable String> overrides) {
+        ClientConfigView view = ClientConfigView.of(settings);
+        for (String key : overrides.keySet()) {
+            view = view.with(key, overrides.get(key));
+        }
+        return view;
+    }
 
-/** Returns the settings from the system properties, without credentials. */
+    /** Returns the settings from the system properties, without credentials. */
     public static ClientAccess plain() {
         return new ClientAccess(new ZKClientConfig(), List.of());
     }
@@ -62,7 +63,7 @@ return view;
                     || settings.getProperty(stores.getSslTruststoreLocationProperty()) != null
                     || settings.getProperty(stores.getSslContextSupplierClassProperty()) != null;
             return hasStores ? ClientKeyStores.context(settings) : SSLContext.getDefault();
-        } catch ( NoSuchAlgorithmException e) {
+        } catch (NoSuchAlgorithmException e) {
             throw new IOException("invalid TLS settings in --client-configuration: " + e.getMessage(), e);
         }
     }
@@ -87,8 +88,13 @@ return view;
         return session;
     }
 
-/** Returns the settings and credentials in the form that witnesses use. */
-public ClientLogin login() {
-return new ClientLogin(settings, credentials.stream().map(one -> new ClientLogin.AuthInfo(one.scheme(), one.secret().toByteArray())).toList());
-}
+    /** Returns the settings and credentials in the form that witnesses use. */
+    public ClientLogin login() {
+        return new ClientLogin(
+                settings,
+                credentials.stream()
+                        .map(one -> new ClientLogin.AuthInfo(
+                                one.scheme(), one.secret().toByteArray()))
+                        .toList());
+    }
 }

@@ -1,11 +1,10 @@
 package io.matriarch.admin.connection;
 
-import java.net.SocketTimeoutException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLException;
 
@@ -41,16 +40,17 @@ public final class FourLetterWord {
      * @throws IOException if the server is unreachable, or the response is too long or not complete within the timeout
      */
     public static String send(Network network, Address server, String word) throws IOException {
-Network.LocalWords local = network.local();
-String known = local == null ? null : local.answer(server, word);
-String text = known == null ? exchange(network, server, word) : known;
-if (text.contains(word + REFUSED)) {
-throw new NotAllowedException("the server does not allow '" + word.strip() + "': add it to 4lw.commands.whitelist in its zoo.cfg");
-}
-return text;
-}
+        Network.LocalWords local = network.local();
+        String known = local == null ? null : local.answer(server, word);
+        String text = known == null ? exchange(network, server, word) : known;
+        if (text.contains(word + REFUSED)) {
+            throw new NotAllowedException("the server does not allow '" + word.strip()
+                    + "': add it to 4lw.commands.whitelist in its zoo.cfg");
+        }
+        return text;
+    }
 
-private static String exchange(Network network, Address server, String word) throws IOException {
+    private static String exchange(Network network, Address server, String word) throws IOException {
         // Compat: ZooKeeper closes the connection on an unknown word. That is too common to diagnose each time.
         boolean needsDiagnosis = word.length() > WORD_BYTES || word.equals("srvr");
         TimedConnection connection = network.connect(server);
@@ -69,7 +69,8 @@ private static String exchange(Network network, Address server, String word) thr
         return text;
     }
 
-    private static String read(TimedConnection connection, Network network, Address server, String word) throws IOException {
+    private static String read(TimedConnection connection, Network network, Address server, String word)
+            throws IOException {
         TimeLimit limit = TimeLimit.after(network.timeoutMillis());
         InputStream in = connection.input();
         ByteArrayOutputStream response = new ByteArrayOutputStream();

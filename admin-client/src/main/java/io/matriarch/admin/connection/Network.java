@@ -1,14 +1,14 @@
 package io.matriarch.admin.connection;
 
-import java.util.function.LongSupplier;
-import java.net.UnknownHostException;
-import java.net.SocketTimeoutException;
-import io.matriarch.candidate.internal.client.TlsDiagnosis;
 import io.matriarch.candidate.TlsSocket;
+import io.matriarch.candidate.internal.client.TlsDiagnosis;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,21 +19,28 @@ import org.jspecify.annotations.Nullable;
  * @param access the TLS settings and credentials for client connections
  * @param local responds to four-letter words without a connection; null if all need one
  */
-public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access, @Nullable LocalWords local) {
-/** The maximum size of a response or packet, larger than any realistic jute.maxbuffer. */
+public record Network(
+        @Nullable InetAddress bindAddress,
+        int timeoutMillis,
+        ClientAccess access,
+        @Nullable LocalWords local) {
+    /** The maximum size of a response or packet, larger than any realistic jute.maxbuffer. */
     public static final int MAX_LENGTH_BYTES = 64 << 20;
 
     /** The four-letter words of a server in this process. */
-@FunctionalInterface
-public interface LocalWords {
-/** Returns null if the word must be sent over the network. */
-@Nullable String answer(Address server, String word) throws IOException;
-}
+    @FunctionalInterface
+    public interface LocalWords {
+        /** Returns null if the word must be sent over the network. */
+        @Nullable
+        String answer(Address server, String word) throws IOException;
+    }
 
-/** Reaches all servers over the network. */
-public Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access) { this(bindAddress, timeoutMillis, access, null); }
+    /** Reaches all servers over the network. */
+    public Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access) {
+        this(bindAddress, timeoutMillis, access, null);
+    }
 
-/** Uses the default client settings and no credentials. */
+    /** Uses the default client settings and no credentials. */
     public Network(@Nullable InetAddress bindAddress, int timeoutMillis) {
         this(bindAddress, timeoutMillis, ClientAccess.plain());
     }

@@ -1,12 +1,12 @@
 package io.matriarch.admin.connection;
 
-import java.util.Objects;
 import io.matriarch.candidate.internal.client.TlsDiagnosis;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,9 @@ public final class SessionProbe {
     public static SessionProbe of(ClientAccess access, List<InetSocketAddress> servers, TimeLimit limit) {
         return new SessionProbe(
                 access,
-                servers.stream().map(server -> new Address(server.getHostString(), server.getPort())).toList(),
+                servers.stream()
+                        .map(server -> new Address(server.getHostString(), server.getPort()))
+                        .toList(),
                 limit);
     }
 
@@ -72,7 +74,8 @@ public final class SessionProbe {
         }
         return targets.stream()
                 .map(target -> target.latest.verdict())
-                .allMatch(verdict -> verdict == Verdict.TLS_MISMATCH || (verdict == Verdict.UNREACHABLE && !waitsForStart));
+                .allMatch(verdict ->
+                        verdict == Verdict.TLS_MISMATCH || (verdict == Verdict.UNREACHABLE && !waitsForStart));
     }
 
     /** Probes all servers now, after an attempt that has already failed. Blocks until they are done, at most until the deadline. */
@@ -90,7 +93,9 @@ public final class SessionProbe {
 
     /** Returns what is known so far, as one sentence for each server. */
     public List<String> findings() {
-        return targets.stream().map(target -> target.address + " " + target.latest.text()).toList();
+        return targets.stream()
+                .map(target -> target.address + " " + target.latest.text())
+                .toList();
     }
 
     /** Returns the findings on one line, with advice for a TLS mismatch. */
@@ -128,7 +133,8 @@ public final class SessionProbe {
                 if (latest.verdict() != Verdict.TLS_MISMATCH) {
                     latest = listening;
                 }
-                String mismatch = network.diagnosis(address, () -> TlsDiagnosis.TIMEOUT_MILLIS).sessionMismatch(address.host());
+                String mismatch = network.diagnosis(address, () -> TlsDiagnosis.TIMEOUT_MILLIS)
+                        .sessionMismatch(address.host());
                 return mismatch == null ? listening : new Observation(Verdict.TLS_MISMATCH, "has a " + mismatch);
             } catch (UnknownHostException e) {
                 return new Observation(Verdict.UNREACHABLE, "cannot be resolved: unknown host");

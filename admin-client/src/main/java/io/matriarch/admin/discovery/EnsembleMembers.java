@@ -52,16 +52,21 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
     public static List<Address> readOwnClients(Path zooCfg, boolean isSecure) throws CannotVerifyException {
         Properties settings = settings(zooCfg);
         if (settings.stringPropertyNames().stream().noneMatch(key -> key.startsWith(SERVER))) {
-            String key = isSecure && settings.containsKey(SECURE_PORT) ? "secureClientPortAddress" : "clientPortAddress";
+            String key =
+                    isSecure && settings.containsKey(SECURE_PORT) ? "secureClientPortAddress" : "clientPortAddress";
             // A standalone server is like the only member.
             settings.setProperty(
                     SERVER + 1,
                     new Address(
-                                    Address.unbracketed(settings.getProperty(key, ANY_HOST)
-                                            .strip()),
+                                    Address.unbracketed(
+                                            settings.getProperty(key, ANY_HOST).strip()),
                                     1) + ":1");
         }
-        return of(settings, zooCfg.toString(), isSecure).withWildcardsAt("localhost").clientAddresses().values().stream()
+        return of(settings, zooCfg.toString(), isSecure)
+                .withWildcardsAt("localhost")
+                .clientAddresses()
+                .values()
+                .stream()
                 .distinct()
                 .toList();
     }
@@ -154,7 +159,8 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
         }
     }
 
-    private static EnsembleMembers of(Properties settings, String where, boolean isSecure) throws CannotVerifyException {
+    private static EnsembleMembers of(Properties settings, String where, boolean isSecure)
+            throws CannotVerifyException {
         Map<Long, List<Address>> quorum = new TreeMap<>();
         Map<Long, Address> clients = new LinkedHashMap<>();
         for (String key :
@@ -170,7 +176,9 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
                 String host = quorum.get(sid).get(0).host();
                 String plain = parts[1].isBlank() ? settings.getProperty("clientPort", "") : parts[1];
                 String secure = parts[2].isBlank() ? settings.getProperty(SECURE_PORT, "") : parts[2];
-                boolean isUnified = !plain.isBlank() && Boolean.parseBoolean(settings.getProperty("client.portUnification", "").strip());
+                boolean isUnified = !plain.isBlank()
+                        && Boolean.parseBoolean(settings.getProperty("client.portUnification", "")
+                                .strip());
                 String client = isSecure && !secure.isBlank() && !isUnified ? secure : plain;
                 if (!client.isBlank()) {
                     clients.put(sid, clientAddress(client.strip(), host));

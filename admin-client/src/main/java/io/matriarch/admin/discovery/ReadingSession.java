@@ -1,14 +1,12 @@
 package io.matriarch.admin.discovery;
 
-import java.net.SocketTimeoutException;
-import java.io.BufferedInputStream;
-import io.matriarch.admin.connection.TlsMismatchException;
-import io.matriarch.admin.connection.TimedConnection;
-import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.SaslLogin;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.connection.TimedConnection;
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ClientRequest;
@@ -19,13 +17,14 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

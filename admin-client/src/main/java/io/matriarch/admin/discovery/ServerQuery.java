@@ -1,8 +1,5 @@
 package io.matriarch.admin.discovery;
 
-import java.net.UnknownHostException;
-import java.net.SocketTimeoutException;
-import io.matriarch.admin.connection.TlsMismatchException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -10,6 +7,7 @@ import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.JsonRecord;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.PeerAnswer;
@@ -22,6 +20,8 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

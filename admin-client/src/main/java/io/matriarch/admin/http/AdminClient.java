@@ -1,11 +1,11 @@
 package io.matriarch.admin.http;
 
-import io.matriarch.admin.connection.TimeLimit;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.wire.text.Hex;
@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends commands to the admin port of one server. */
 public final class AdminClient {
     /** Explains which credentials the admin port accepts. */
-static final String IDENTITIES = "A client certificate counts only over HTTPS. A SASL login does not count: set"
-+ " DigestAuthenticationProvider.superDigest on the servers, and matriarch.auth=digest:FILE in the context";
+    static final String IDENTITIES = "A client certificate counts only over HTTPS. A SASL login does not count: set"
+            + " DigestAuthenticationProvider.superDigest on the servers, and matriarch.auth=digest:FILE in the context";
 
-private static final int MAX_REPLY_BYTES = 1 << 20;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
 
     /**
      * A leader responds at most five minutes after it began to install a snapshot, which it must first load and write. That includes the
@@ -173,7 +173,8 @@ private static final int MAX_REPLY_BYTES = 1 << 20;
                 + (problem.endsWith(".") ? " " : ". ")
                 + switch (reply.status()) {
                     case 401, 403 ->
-                        "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. " + IDENTITIES + ".";
+                        "Use --auth with the superuser, or with an identity that the ACL of / names with all permissions. "
+                                + IDENTITIES + ".";
                     case 409 -> "The leader has changed, or another restore is in progress. Try again.";
                     case 429 ->
                         "The servers allow one restore per admin.rateLimiterIntervalInMS, by default 5 minutes. Try again later, or add --ignore-rate-limit, which a leader of the first release does not support.";

@@ -27,8 +27,8 @@ public final class LoadQuery {
     private final Network network;
 
     public LoadQuery(Network network) {
-        this.network =
-                new Network(network.bindAddress(), network.timeoutMillis() + MEASUREMENT_MILLIS, network.access(), network.local());
+        this.network = new Network(
+                network.bindAddress(), network.timeoutMillis() + MEASUREMENT_MILLIS, network.access(), network.local());
     }
 
     /** Measures for about {@code seconds}. A server that fails is recorded in the result. */

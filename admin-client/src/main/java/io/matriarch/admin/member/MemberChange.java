@@ -1,9 +1,13 @@
 package io.matriarch.admin.member;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
@@ -13,13 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-import io.matriarch.core.quorum.Member;
-import org.apache.zookeeper.data.Stat;
-import io.matriarch.core.quorum.Configuration;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
 /** Carries out a {@link MemberPlan}. Each step requires that the servers that are up to date form a quorum of its result. */
 public final class MemberChange {
     /** Servers reconnect after a change of role or leader. A missing quorum is a reason to refuse only if it lasts longer. */
@@ -61,7 +61,8 @@ public final class MemberChange {
     }
 
     /** Returns the final membership. Calls {@code starter} once the joining server is a member. */
-    public Configuration run(MemberPlan plan, Starter starter) throws OperationException, IOException, InterruptedException {
+    public Configuration run(MemberPlan plan, Starter starter)
+            throws OperationException, IOException, InterruptedException {
         Member joining = plan.joining();
         Configuration next = plan.next(current());
         if (joining != null) {
@@ -86,7 +87,8 @@ public final class MemberChange {
     /** Returns when the membership has changed, by this request or by another. */
     private void commit(Configuration next) throws OperationException, InterruptedException {
         long version = membership().version();
-        String lines = next.text().lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining(","));
+        String lines =
+                next.text().lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining(","));
         TimeLimit settling = TimeLimit.after(SETTLE_MILLIS);
         operator.await("the reconfiguration", () -> {
             String obstacle = query();
@@ -109,13 +111,17 @@ public final class MemberChange {
     }
 
     private static boolean keepsQuorum(EnsembleReport report, Configuration next) {
-        return new EnsembleReport(report.servers(), next).isQuorum(
-                report.servingVoters().stream().filter(server -> isCaughtUp(report, server)).toList());
+        return new EnsembleReport(report.servers(), next)
+                .isQuorum(report.servingVoters().stream()
+                        .filter(server -> isCaughtUp(report, server))
+                        .toList());
     }
 
     private static boolean isCaughtUp(EnsembleReport report, ServerReport server) {
         ServerReport leader = Objects.requireNonNull(report.leader());
-        return server.isServing() && server.sid() != null && SafeToStop.lag(leader, server) <= SafeToStop.MAX_LAG
+        return server.isServing()
+                && server.sid() != null
+                && SafeToStop.lag(leader, server) <= SafeToStop.MAX_LAG
                 && !leader.lagging().contains(server.sid());
     }
 
@@ -137,7 +143,9 @@ public final class MemberChange {
     private @Nullable String query() {
         latest = EnsembleReport.of(network, addresses);
         // The given server may be the one that leaves.
-        latest.servers().stream().filter(ServerReport::isServing).forEach(server -> addresses.putIfAbsent(server.address(), null));
+        latest.servers().stream()
+                .filter(ServerReport::isServing)
+                .forEach(server -> addresses.putIfAbsent(server.address(), null));
         return latest.leader() != null && latest.configuration() != null ? null : whyNotServing(latest);
     }
 
@@ -148,7 +156,9 @@ public final class MemberChange {
     /** Lists the servers that do not serve as members, each with the reason. */
     public static String whyNotServing(EnsembleReport report) {
         List<String> reasons = new ArrayList<>(report.describeUnqueried());
-        report.servers().stream().filter(server -> !server.isServing() || server.isStandalone()).forEach(server -> reasons.add(describe(server)));
+        report.servers().stream()
+                .filter(server -> !server.isServing() || server.isStandalone())
+                .forEach(server -> reasons.add(describe(server)));
         return reasons.isEmpty() ? "the servers lag or are changing roles" : String.join("; ", reasons);
     }
 
@@ -158,7 +168,8 @@ public final class MemberChange {
         } else if (server.isStandalone()) {
             return server.address() + " is a standalone server";
         }
-        return server.address() + (server.role() == PeerState.LOOKING ? " is looking for a leader" : " is synchronizing")
+        return server.address()
+                + (server.role() == PeerState.LOOKING ? " is looking for a leader" : " is synchronizing")
                 + (server.warnings().isEmpty() ? "" : " (" + server.warnings().get(0) + ")");
     }
 }

@@ -4,7 +4,11 @@ package io.matriarch.admin.member;
 public final class OperationException extends Exception {
     private static final long serialVersionUID = 1;
 
-    public OperationException(String message) { super(message); }
+    public OperationException(String message) {
+        super(message);
+    }
 
-    public OperationException(String message, Throwable cause) { super(message, cause); }
+    public OperationException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

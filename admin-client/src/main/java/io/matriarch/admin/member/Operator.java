@@ -2,13 +2,13 @@ package io.matriarch.admin.member;
 
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.TimeLimit;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.jspecify.annotations.Nullable;
 
-import io.matriarch.admin.connection.TimeLimit;
-import org.apache.zookeeper.admin.ZooKeeperAdmin;
 /** The deadline and the progress messages of one operation on an ensemble. */
 public final class Operator {
     private static final long POLL_MILLIS = 250;
@@ -21,12 +21,14 @@ public final class Operator {
     /** One try at a step that is safe to repeat. */
     public interface Attempt {
         /** Returns null if the step is done, or else why it is not. */
-        @Nullable String obstacle() throws OperationException, InterruptedException;
+        @Nullable
+        String obstacle() throws OperationException, InterruptedException;
     }
 
     /** Like {@link Attempt}, with a session. */
     public interface SessionAttempt {
-        @Nullable String obstacle(ZooKeeperAdmin client) throws KeeperException, OperationException, InterruptedException;
+        @Nullable
+        String obstacle(ZooKeeperAdmin client) throws KeeperException, OperationException, InterruptedException;
     }
 
     public Operator(TimeLimit limit, Consumer<String> steps) {
@@ -34,9 +36,13 @@ public final class Operator {
         this.steps = steps;
     }
 
-    public long leftMillis() { return limit.leftMillis(); }
+    public long leftMillis() {
+        return limit.leftMillis();
+    }
 
-    public void report(String step) { steps.accept(step); }
+    public void report(String step) {
+        steps.accept(step);
+    }
 
     /** Repeats {@code attempt} until it succeeds. Reports an obstacle that lasts. */
     public void await(String goal, Attempt attempt) throws OperationException, InterruptedException {
@@ -45,8 +51,8 @@ public final class Operator {
         for (String obstacle = attempt.obstacle(); obstacle != null; obstacle = attempt.obstacle()) {
             Thread.sleep(Math.min(POLL_MILLIS, leftMillis()));
             if (limit.isOver()) {
-                throw new OperationException("timed out waiting for " + goal + ": " + obstacle
-                        + ". Run the command again to continue.");
+                throw new OperationException(
+                        "timed out waiting for " + goal + ": " + obstacle + ". Run the command again to continue.");
             } else if (quiet.isOver() && !obstacle.equals(reported)) {
                 report("Waiting for " + goal + ": " + obstacle);
                 reported = obstacle;
@@ -60,7 +66,8 @@ public final class Operator {
             throws OperationException, InterruptedException {
         int timeoutMillis = (int) Math.max(1, Math.min(SESSION_MILLIS, leftMillis()));
         try {
-            ZooKeeperAdmin client = new ZooKeeperAdmin(server.toString(), timeoutMillis, event -> {}, access.settings());
+            ZooKeeperAdmin client =
+                    new ZooKeeperAdmin(server.toString(), timeoutMillis, event -> {}, access.settings());
             try {
                 access.authenticate(client);
                 return attempt.obstacle(client);
@@ -71,13 +78,17 @@ public final class Operator {
             throw new OperationException("cannot connect to " + server + ": " + e.getMessage(), e);
         } catch (KeeperException e) {
             return switch (e.code()) {
-                case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT -> "the connection to " + server + " was lost";
+                case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT ->
+                    "the connection to " + server + " was lost";
                 case BADVERSION, NODEEXISTS, RECONFIGINPROGRESS -> "another change is in progress";
                 case NEWCONFIGNOQUORUM -> "too few of the new voters are up to date";
-                case RECONFIGDISABLED -> throw new OperationException(
-                        "reconfiguration is disabled. Set reconfigEnabled=true on every server, and restart one at a time.", e);
-                case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH -> throw new OperationException(
-                        server + " denied the request. Use the context of this ensemble's administrator.", e);
+                case RECONFIGDISABLED ->
+                    throw new OperationException(
+                            "reconfiguration is disabled. Set reconfigEnabled=true on every server, and restart one at a time.",
+                            e);
+                case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
+                    throw new OperationException(
+                            server + " denied the request. Use the context of this ensemble's administrator.", e);
                 default -> throw new OperationException(server + " rejected the request: " + e.getMessage(), e);
             };
         }

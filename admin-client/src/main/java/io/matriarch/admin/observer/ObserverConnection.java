@@ -1,7 +1,5 @@
 package io.matriarch.admin.observer;
 
-import java.net.SocketTimeoutException;
-import java.net.Socket;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.report.Progress;
@@ -21,6 +19,8 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,13 +78,13 @@ public final class ObserverConnection implements Closeable {
         for (Map.Entry<Long, List<Address>> member : servers.entrySet()) {
             for (Address address : member.getValue()) {
                 ObserverConnection unused = null;
- boolean isGreeting = false;
+                boolean isGreeting = false;
                 try {
- Socket plain = connector.connect(address);
- isGreeting = true;
+                    Socket plain = connector.connect(address);
+                    isGreeting = true;
                     unused = new ObserverConnection(connector.start(plain, address), address, member.getKey());
                     unused.introduce(ownId);
- isGreeting = false;
+                    isGreeting = false;
                     T result = joiner.joined(unused);
                     unused = null;
                     return result;
@@ -92,7 +92,9 @@ public final class ObserverConnection implements Closeable {
                     String reason = unused == null ? e.getMessage() : connector.explain(e);
                     refusals.add("server " + member.getKey() + " at " + address + ": " + reason);
                     if (isGreeting && e instanceof IOException && !(e instanceof SocketTimeoutException)) {
-                        ifLeading.put(member.getKey(), address + ", was refused: " + (unused == null ? reason : connector.explainRefusal()));
+                        ifLeading.put(
+                                member.getKey(),
+                                address + ", was refused: " + (unused == null ? reason : connector.explainRefusal()));
                     }
                 } finally {
                     if (unused != null) {
@@ -103,7 +105,8 @@ public final class ObserverConnection implements Closeable {
         }
         Long leading = ifLeading.isEmpty() ? null : connector.servingLeader();
         if (leading != null && ifLeading.containsKey(leading)) {
-            throw new CannotVerifyException("the connection to the leader, server " + leading + " at " + ifLeading.get(leading));
+            throw new CannotVerifyException(
+                    "the connection to the leader, server " + leading + " at " + ifLeading.get(leading));
         }
         throw new CannotVerifyException(
                 "no leader found. Either the ensemble has no quorum, or this host cannot reach or use its quorum"

@@ -1,13 +1,10 @@
 package io.matriarch.admin.observer;
 
-import io.matriarch.admin.discovery.ServerReport;
-import io.matriarch.admin.discovery.EnsembleReport;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.List;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
+import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.sasl.BlockingPeerSasl;
@@ -20,7 +17,9 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +32,13 @@ public final class QuorumConnector {
     private final @Nullable BlockingPeerTls tls;
     private final @Nullable BlockingPeerSasl sasl;
 
-    private QuorumConnector(Network network, List<Address> clientAddresses, @Nullable BlockingPeerTls tls, @Nullable BlockingPeerSasl sasl) {
+    private QuorumConnector(
+            Network network,
+            List<Address> clientAddresses,
+            @Nullable BlockingPeerTls tls,
+            @Nullable BlockingPeerSasl sasl) {
         this.network = network;
- this.clientAddresses = clientAddresses;
+        this.clientAddresses = clientAddresses;
         this.tls = tls;
         this.sasl = sasl;
     }
@@ -46,12 +49,17 @@ public final class QuorumConnector {
      * @param settings null to connect in plaintext, without authentication
      * @throws CannotVerifyException if the TLS or SASL settings cannot be used
      */
-    public static QuorumConnector of(ToolConfig.@Nullable Observer settings, Network network) throws CannotVerifyException {
+    public static QuorumConnector of(ToolConfig.@Nullable Observer settings, Network network)
+            throws CannotVerifyException {
         if (settings == null) {
             return new QuorumConnector(network, List.of(), null, null);
         }
         try {
-            return new QuorumConnector(network, List.of(), tlsOf(settings), settings.sasl().map(BlockingPeerSasl::new).orElse(null));
+            return new QuorumConnector(
+                    network,
+                    List.of(),
+                    tlsOf(settings),
+                    settings.sasl().map(BlockingPeerSasl::new).orElse(null));
         } catch (ConfigException | TlsException e) {
             throw new CannotVerifyException(e.getMessage() + "\nThis command connects as a server does. "
                     + (settings.values() == null
@@ -84,8 +92,10 @@ public final class QuorumConnector {
     Long servingLeader() {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         clientAddresses.forEach(address -> addresses.put(address, null));
-        Network quick = new Network(network.bindAddress(), Math.min(timeoutMillis(), DIAGNOSIS_TIMEOUT_MILLIS), network.access());
-        ServerReport leader = addresses.isEmpty() ? null : EnsembleReport.of(quick, addresses).leader();
+        Network quick = new Network(
+                network.bindAddress(), Math.min(timeoutMillis(), DIAGNOSIS_TIMEOUT_MILLIS), network.access());
+        ServerReport leader =
+                addresses.isEmpty() ? null : EnsembleReport.of(quick, addresses).leader();
         return leader != null && leader.isServing() ? leader.sid() : null;
     }
 
@@ -146,7 +156,8 @@ public final class QuorumConnector {
     }
 
     private String securityMismatch() {
-        return (tls == null ? "requires TLS" : "rejects this certificate (see matriarch.quorum.backupSubjects)") + ", or "
+        return (tls == null ? "requires TLS" : "rejects this certificate (see matriarch.quorum.backupSubjects)")
+                + ", or "
                 + (sasl == null ? "requires SASL" : "has SASL disabled")
                 + "; check its log, and give its sslQuorum and quorum.auth settings in the context, or in a zoo.cfg as --config";
     }

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param access the options for the context, TLS and credentials; they contain no secret
  * @param zooCfg the value of {@code --config}; null if there is none
  */
-public record SuggestedCommands(@Nullable String servers, List<String> access, @Nullable Path zooCfg) {
+public record SuggestedCommands(
+        @Nullable String servers,
+        List<String> access,
+        @Nullable Path zooCfg) {
     /** Adds no options. */
     public static final SuggestedCommands BARE = new SuggestedCommands(null, List.of(), null);
 
@@ -53,6 +56,8 @@ public record SuggestedCommands(@Nullable String servers, List<String> access, @
     public String complete(String message) {
         return equals(BARE)
                 ? message
-                : MENTION.matcher(message).replaceAll(found -> Matcher.quoteReplacement(line(List.of(found.group(1).split(" ", -1)))));
+                : MENTION.matcher(message)
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                line(List.of(found.group(1).split(" ", -1)))));
     }
 }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /**
  * The order of a rolling restart: observers, then followers, then the leader. Leadership therefore moves only once, to a server that has

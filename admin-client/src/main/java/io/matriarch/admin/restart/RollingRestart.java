@@ -1,6 +1,5 @@
 package io.matriarch.admin.restart;
 
-import org.jspecify.annotations.Nullable;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.server.client.PeerAnswer;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts the servers one at a time. A server is stopped only if the others form a quorum and the previous server has caught up with the

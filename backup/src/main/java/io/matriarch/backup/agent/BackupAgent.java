@@ -110,8 +110,8 @@ final class BackupAgent {
         long ownId = ThreadLocalRandom.current().nextLong(MIN_ID, 2 * MIN_ID);
         // A diagnosis takes time, which would delay the first retries after a failover.
         boolean diagnoses = failures >= MAX_ATTEMPTS_ONCE - 1 || (settings.isFollowing() && lastLeader < 0);
-        ObserverConnection leader =
-                ObserverConnection.join(inOrder(servers), ownId, source.connector(servers, diagnoses), joined -> joined);
+        ObserverConnection leader = ObserverConnection.join(
+                inOrder(servers), ownId, source.connector(servers, diagnoses), joined -> joined);
         connection = leader;
         lastLeader = leader.leaderSid();
         BackupWriter writer = new BackupWriter(directory, catalog, settings, listener);

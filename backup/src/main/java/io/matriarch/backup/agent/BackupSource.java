@@ -1,12 +1,12 @@
 package io.matriarch.backup.agent;
 
-import io.matriarch.server.config.ToolConfig;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleMembers;
 import io.matriarch.admin.discovery.LeaseWaitProbe;
 import io.matriarch.admin.observer.QuorumConnector;
+import io.matriarch.server.config.ToolConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -29,9 +29,14 @@ public final class BackupSource {
      * @param observer the TLS and SASL settings for quorum ports; null for none
      * @throws BackupException if a file is unusable, because a retry would not help
      */
-    public BackupSource(@Nullable Path config, ToolConfig.@Nullable Observer observer, Network network, List<Address> named, BackupListener listener) {
+    public BackupSource(
+            @Nullable Path config,
+            ToolConfig.@Nullable Observer observer,
+            Network network,
+            List<Address> named,
+            BackupListener listener) {
         this.config = config;
- this.observer = observer;
+        this.observer = observer;
         this.named = named;
         this.network = network;
         this.listener = listener;
@@ -39,8 +44,8 @@ public final class BackupSource {
             if (config != null) {
                 find();
             } else {
- QuorumConnector unused = QuorumConnector.of(observer, network);
- }
+                QuorumConnector unused = QuorumConnector.of(observer, network);
+            }
         } catch (CannotVerifyException e) {
             throw new BackupException(BackupException.Reason.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }
@@ -49,13 +54,15 @@ public final class BackupSource {
     /** Is called again after failures, because members and certificates change. */
     Target find() throws CannotVerifyException {
         return new Target(
-                config != null ? EnsembleMembers.read(config, network.access().isSecure()) : members(), QuorumConnector.of(observer, network));
+                config != null ? EnsembleMembers.read(config, network.access().isSecure()) : members(),
+                QuorumConnector.of(observer, network));
     }
 
     /** Returns the connector for one attempt, with the certificates that the files hold now. */
     QuorumConnector connector(Target target, boolean diagnoses) {
         QuorumConnector connector = target.connector().withRenewedKeys(observer);
-        List<Address> clientPorts = named.isEmpty() ? List.copyOf(target.members().clientAddresses().values()) : named;
+        List<Address> clientPorts =
+                named.isEmpty() ? List.copyOf(target.members().clientAddresses().values()) : named;
         return diagnoses ? connector.diagnosing(clientPorts) : connector;
     }
 

@@ -1,8 +1,8 @@
 package io.matriarch.backup.history;
 
-import java.net.URI;
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.report.SuggestedCommands;
+import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,4 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param commands builds the commands to print
  */
 public record ClientSources(
-        List<String> records, @Nullable String servers, ClientAccess access, List<URI> adminUrls, SuggestedCommands commands) {}
+        List<String> records,
+        @Nullable String servers,
+        ClientAccess access,
+        List<URI> adminUrls,
+        SuggestedCommands commands) {}

@@ -1,7 +1,5 @@
 package io.matriarch.backup.history;
 
-import java.util.Optional;
-import java.util.function.Function;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.ArchiveException;
@@ -14,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,11 @@ public final class HistoryListing {
     private final SessionClients clients = new SessionClients();
 
     /** {@code sourcesOfMembers} may replace {@code sources} when it receives the text of the stored {@code /zookeeper/config}. */
-    public HistoryListing(HistorySettings settings, ClientSources sources, Function<String, Optional<ClientSources>> sourcesOfMembers, HistoryOutput output) {
+    public HistoryListing(
+            HistorySettings settings,
+            ClientSources sources,
+            Function<String, Optional<ClientSources>> sourcesOfMembers,
+            HistoryOutput output) {
         this.settings = settings;
         this.sources = sources;
         this.output = output;
@@ -37,7 +41,7 @@ public final class HistoryListing {
     }
 
     private SessionRecordLoader records() {
- return new SessionRecordLoader(sources, clients, output.notes());
+        return new SessionRecordLoader(sources, clients, output.notes());
     }
 
     /**
@@ -130,7 +134,8 @@ public final class HistoryListing {
             sources = sourcesOfMembers.apply(scan.configuration()).orElse(sources);
             return sources.servers() != null ? sources.servers() : RestoreSuggestion.serversIn(scan.configuration());
         }
-        List<Address> configured = SourceConfig.clientAddresses(settings.source(), sources.access().isSecure());
+        List<Address> configured =
+                SourceConfig.clientAddresses(settings.source(), sources.access().isSecure());
         return configured.isEmpty()
                 ? null
                 : configured.stream().map(Address::toString).collect(Collectors.joining(","));
@@ -161,7 +166,9 @@ public final class HistoryListing {
         RestoreSuggestion restore = new RestoreSuggestion(
                 settings.source(),
                 settings.logDir(),
-                sources.servers() != null ? sources.commands() : sources.commands().withServers(servers == null ? RestoreSuggestion.PLACEHOLDER : servers));
+                sources.servers() != null
+                        ? sources.commands()
+                        : sources.commands().withServers(servers == null ? RestoreSuggestion.PLACEHOLDER : servers));
         List<Incident> shown = settings.listsRoutine() ? incidents.all() : incidents.shown();
         shown.forEach(incident ->
                 output.printer().incident(incident, clients.of(incident.first()), restore.command(incident)));

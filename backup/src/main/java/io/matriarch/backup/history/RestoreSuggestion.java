@@ -5,7 +5,6 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the {@code matriarch restore} command that undoes an incident, quoted for a POSIX shell.
  */
-record RestoreSuggestion(
-        Path source, @Nullable Path logDir, SuggestedCommands commands) {
+record RestoreSuggestion(Path source, @Nullable Path logDir, SuggestedCommands commands) {
     /** Takes the place of an unknown connect string. */
     static final String PLACEHOLDER = "HOST:PORT";
 
     String command(Incident incident) {
-        List<String> words = new ArrayList<>(List.of(
-                "restore", "--from", source.toAbsolutePath().toString()));
+        List<String> words = new ArrayList<>(
+                List.of("restore", "--from", source.toAbsolutePath().toString()));
         if (logDir != null) {
             words.addAll(List.of("--log-dir", logDir.toAbsolutePath().toString()));
         }

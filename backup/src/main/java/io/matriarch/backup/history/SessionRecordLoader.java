@@ -65,7 +65,8 @@ final class SessionRecordLoader {
             throw new InvalidQueryException("Invalid --servers '" + servers + "': expected host:port[,host:port...].");
         }
 
-        for (URI admin : sources.adminUrls().isEmpty() ? AdminPorts.of(addresses, sources.access()) : sources.adminUrls()) {
+        for (URI admin :
+                sources.adminUrls().isEmpty() ? AdminPorts.of(addresses, sources.access()) : sources.adminUrls()) {
             fetch(admin);
         }
     }

@@ -1,13 +1,13 @@
 package io.matriarch.backup.recover;
 
 import io.matriarch.admin.report.SuggestedCommands;
+import io.matriarch.core.quorum.Member;
 import io.matriarch.server.config.CertificateKeys;
 import io.matriarch.server.config.ClientTlsSettings;
-import java.nio.file.Files;
-import io.matriarch.core.quorum.Member;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ final class NextSteps {
     private int number;
 
     NextSteps(RecoveryOutput output, LocalServer server, RecoverySettings settings) {
- this.settings = settings;
+        this.settings = settings;
         this.output = output;
         this.server = server;
         this.config = server.config();
@@ -141,7 +141,9 @@ final class NextSteps {
 
     private String clientAddress() {
         HostPort secure = config.clientTls().map(ClientTlsSettings::address).orElse(null);
-        HostPort client = secure != null && settings.network().access().isSecure() ? secure : config.clientAddress().orElse(secure);
+        HostPort client = secure != null && settings.network().access().isSecure()
+                ? secure
+                : config.clientAddress().orElse(secure);
         if (client == null) {
             return "HOST" + own.sid() + ":PORT";
         }

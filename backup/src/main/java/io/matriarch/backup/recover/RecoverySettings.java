@@ -1,8 +1,8 @@
 package io.matriarch.backup.recover;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.recover.StoredSurvivors.Location;
 import io.matriarch.server.config.ServerConfig;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public record RecoverySettings(
         List<Location> stored,
         List<Address> running,
         Network network,
- SuggestedCommands commands,
+        SuggestedCommands commands,
         long seenEpoch,
         boolean isForced,
         boolean skipsWait,

@@ -1,12 +1,12 @@
 package io.matriarch.backup.recover;
 
-import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.EnsembleId;
@@ -73,7 +73,10 @@ final class RunningSurvivors {
     private Map<Address, @Nullable Long> clientAddresses() {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         HostPort secure = network.access().isSecure()
-                ? config.clientTls().filter(tls -> !tls.isUnified()).map(ClientTlsSettings::address).orElse(null)
+                ? config.clientTls()
+                        .filter(tls -> !tls.isUnified())
+                        .map(ClientTlsSettings::address)
+                        .orElse(null)
                 : null;
         HostPort own = secure != null ? secure : config.clientAddress().orElse(null);
         for (MemberConfig member : others()) {

@@ -1,7 +1,5 @@
 package io.matriarch.backup.restore;
 
-import java.util.stream.Stream;
-import io.matriarch.admin.http.AdminPorts;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
@@ -9,6 +7,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.http.AdminClient;
+import io.matriarch.admin.http.AdminPorts;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the admin port of the leader of the ensemble that {@code --servers} names. */
@@ -45,8 +45,10 @@ final class LeaderLocator {
         URI usual = URI.create((network.access().isSecure() ? "https://" : "http://")
                 + new Address(leader.address().host(), AdminSettings.DEFAULT_PORT));
         if (urls.isEmpty()) {
- urls = Stream.concat(AdminPorts.of(List.of(leader.address()), network.access()).stream(), Stream.of(usual)).distinct().toList();
- }
+            urls = Stream.concat(AdminPorts.of(List.of(leader.address()), network.access()).stream(), Stream.of(usual))
+                    .distinct()
+                    .toList();
+        }
         StringBuilder reasons = new StringBuilder();
         for (URI url : urls) {
             AdminClient admin = new AdminClient(url, network);

@@ -1,9 +1,9 @@
 package io.matriarch.backup.restore;
 
-import io.matriarch.admin.connection.SessionProbe;
-import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.discovery.LeaseWaitProbe;
 import io.matriarch.backup.subtree.LiveTree;
 import io.matriarch.wire.Zxid;

@@ -52,7 +52,12 @@ public final class Restore {
             Map<String, String> quotas = new TreeMap<>();
             SubtreeSource source;
             if (until == null) {
-                source = SubtreeSource.ofState(archive, loadChecked(archive, point, live, path, quotas), path, target, live.target().commands());
+                source = SubtreeSource.ofState(
+                        archive,
+                        loadChecked(archive, point, live, path, quotas),
+                        path,
+                        target,
+                        live.target().commands());
             } else {
                 // The scan builds a tree of its own, so this one is dropped first.
                 loadChecked(archive, point, live, path, quotas);
@@ -76,7 +81,9 @@ public final class Restore {
         RestorePoint point = resolve(archive);
         DataTree tree = archive.load(point.zxid());
         warnIfUncommitted(
-                point, new Network(null, OWN_SERVER_TIMEOUT_MILLIS), SourceConfig.clientAddresses(settings.from(), false));
+                point,
+                new Network(null, OWN_SERVER_TIMEOUT_MILLIS),
+                SourceConfig.clientAddresses(settings.from(), false));
         long epoch = newEpoch(archive, highestEpoch(archive, tree), database.epoch());
         int waitMillis = database.skipsWait() ? 0 : LeaseWait.requiredMillis(tree);
         RestoredTree.expireSessions(tree);

@@ -1,9 +1,8 @@
 package io.matriarch.backup.restore;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
-import io.matriarch.wire.text.ShellWords;
+import io.matriarch.admin.report.SuggestedCommands;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +18,7 @@ import org.apache.zookeeper.common.ZKConfig;
  * @param maxRequestBytes the size limit for one request
  */
 public record RestoreTarget(
-        List<Address> servers,
-        Network network,
-        List<URI> adminUrls,
-        SuggestedCommands commands,
-        int maxRequestBytes) {
+        List<Address> servers, Network network, List<URI> adminUrls, SuggestedCommands commands, int maxRequestBytes) {
     /**
      * Takes the size limit from the client's {@code jute.maxbuffer}.
      *
@@ -46,8 +41,8 @@ public record RestoreTarget(
 
     /** Returns a restore command for the same ensemble. */
     String restoreCommand(Object... arguments) {
- List<String> words = new ArrayList<>(List.of("restore"));
- List.of(arguments).forEach(argument -> words.add(argument.toString()));
+        List<String> words = new ArrayList<>(List.of("restore"));
+        List.of(arguments).forEach(argument -> words.add(argument.toString()));
         List<Object> rest = new ArrayList<>();
         adminUrls.forEach(url -> rest.addAll(List.of("--admin", url)));
         return commands.line(words, rest.toArray());

@@ -13,7 +13,6 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ZnodePath;
-import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;

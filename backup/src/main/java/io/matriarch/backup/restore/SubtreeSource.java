@@ -10,7 +10,6 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.history.ZnodeChange;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,8 @@ import java.util.Objects;
 record SubtreeSource(
         SourceZnode root, String at, PlanPolicy.Recreated later, List<String> missed, long overwritesUpTo) {
     /** Selects the subtree at {@code path} as {@code tree} has it. */
-    static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target, SuggestedCommands commands) throws IOException {
+    static SubtreeSource ofState(Archive archive, DataTree tree, String path, String target, SuggestedCommands commands)
+            throws IOException {
         Znode znode = tree.find(path);
         if (znode == null) {
             throw new RestoreException(

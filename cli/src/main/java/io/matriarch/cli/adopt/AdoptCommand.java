@@ -86,8 +86,8 @@ public final class AdoptCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Adoption adoption;
         try {
-            adoption =
-                    Adoption.of(directory, root, script, options.heap(), options.load(connection), connection, options.progress());
+            adoption = Adoption.of(
+                    directory, root, script, options.heap(), options.load(connection), connection, options.progress());
         } catch (NoInstallationException e) {
             spec.commandLine().getErr().println("matriarch adopt: " + e.getMessage());
             return ExitCode.USAGE;

@@ -1,15 +1,15 @@
 package io.matriarch.cli.adopt;
 
-import io.matriarch.cli.contact.ConnectionOptions;
-import io.matriarch.cli.check.EnsembleCommandLines;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.ClientLoad;
 import io.matriarch.cli.check.ConfigSource;
+import io.matriarch.cli.check.EnsembleCommandLines;
 import io.matriarch.cli.check.LimitResult;
 import io.matriarch.cli.check.LimitResult.Status;
 import io.matriarch.cli.check.Release;
 import io.matriarch.cli.check.ServerCheck;
 import io.matriarch.cli.check.ServerHeap;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;

@@ -1,13 +1,13 @@
 package io.matriarch.cli.adopt;
 
-import io.matriarch.cli.terminal.ShellLines;
-import io.matriarch.wire.text.ShellWords;
 import io.matriarch.cli.check.CheckText;
 import io.matriarch.cli.check.ServerCheck;
+import io.matriarch.cli.terminal.ShellLines;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.text.ShellWords;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,7 +116,8 @@ final class AdoptionText {
         }
         text.limits(check);
         text.title("For the effect of each setting, run:");
-        List<String> words = new ArrayList<>(List.of(adoption.installation().zooCfg().toString()));
+        List<String> words =
+                new ArrayList<>(List.of(adoption.installation().zooCfg().toString()));
         words.addAll(adoption.connection().arguments());
         out.println("  matriarch server --check " + ShellWords.line(words));
     }

@@ -2,16 +2,12 @@ package io.matriarch.cli.adopt;
 
 import io.matriarch.cli.check.EnsembleCommandLines;
 import io.matriarch.cli.check.ServerHeap;
-import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +46,8 @@ final class MigrationSteps {
         if (commands.lacksTlsSettings()) {
             steps.add(new Step(
                     "This server accepts only TLS clients. Repeat adopt with --context or --client-configuration, which adds"
-                            + " the TLS settings to the commands below.", null));
+                            + " the TLS settings to the commands below.",
+                    null));
         }
         if (!isAlone) {
             steps.add(new Step("Find the leader, and migrate that server last.", status()));

@@ -220,7 +220,9 @@ public final class BackupCommand implements Callable<Integer> {
             }
             return;
         }
-        require(servers.isGiven() || configFile != null, "--servers or --config is missing, and no --context names servers");
+        require(
+                servers.isGiven() || configFile != null,
+                "--servers or --config is missing, and no --context names servers");
         require(logDir == null, "--log-dir requires --list or --verify.");
         require(
                 metricsAddress == null || isFollowing,
@@ -235,7 +237,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void write(Path root, BackupReport report) throws IOException, InterruptedException {
-        BackupSource source = new BackupSource(configFile, servers.observer(), servers.network(bindAddress), servers.named(), report);
+        BackupSource source =
+                new BackupSource(configFile, servers.observer(), servers.network(bindAddress), servers.named(), report);
         report.suggest(servers.suggestions());
         BackupSettings settings = new BackupSettings(
                 isFollowing,

@@ -1,10 +1,10 @@
 package io.matriarch.cli.backup;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.admin.observer.ObserverConnection;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.agent.BackupListener;
 import io.matriarch.backup.archive.BackupManifest;
 import io.matriarch.backup.archive.RestorableRange;
@@ -175,7 +175,7 @@ final class BackupReport implements BackupListener {
 
     @Override
     public void warning(String text) {
- String message = commands.complete(text);
+        String message = commands.complete(text);
         print(err, event("warning").put("message", message), "warning: " + message);
     }
 
@@ -185,7 +185,7 @@ final class BackupReport implements BackupListener {
     }
 
     void error(String text) {
- String message = commands.complete(text);
+        String message = commands.complete(text);
         print(err, event("error").put("message", message), "matriarch backup: " + message);
     }
 

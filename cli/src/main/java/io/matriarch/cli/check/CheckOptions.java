@@ -1,11 +1,11 @@
 package io.matriarch.cli.check;
 
-import java.util.List;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ProgressLine;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

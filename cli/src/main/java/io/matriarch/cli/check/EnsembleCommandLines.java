@@ -1,15 +1,14 @@
 package io.matriarch.cli.check;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.ScriptContexts;
 import io.matriarch.server.config.ClientTlsSettings;
-import io.matriarch.wire.election.HostPort;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.wire.text.ShellWords;
+import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

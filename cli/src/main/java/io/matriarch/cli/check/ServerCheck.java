@@ -1,8 +1,8 @@
 package io.matriarch.cli.check;
 
-import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.cli.check.LimitResult.Status;
+import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.terminal.ProgressLine;
 import io.matriarch.server.DryStart;
 import io.matriarch.server.config.AdminSettings;
@@ -67,7 +67,8 @@ public record ServerCheck(
         ConfigCheck read = source.read(refusals::put);
         ServerConfig config = read.config().orElse(null);
         if (config == null) {
-            return new ServerCheck(read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)), List.of());
+            return new ServerCheck(
+                    read, null, heap, load, testAll(each -> LimitChecks.testInvalid(refusals, each)), List.of());
         }
         TrialLoad trial = TrialLoad.of(
                 source,
@@ -77,7 +78,8 @@ public record ServerCheck(
         progress.clear();
         LimitChecks checks = new LimitChecks(config, trial, heap, load, HostnameForecast.of(config));
         TreeFacts tree = trial.tree();
-        return new ServerCheck(read, trial.start(), heap, load, testAll(checks::test), tree == null ? List.of() : tree.aclWarnings());
+        return new ServerCheck(
+                read, trial.start(), heap, load, testAll(checks::test), tree == null ? List.of() : tree.aclWarnings());
     }
 
     private static Map<Restriction, LimitResult> testAll(Function<Restriction, LimitResult> test) {
@@ -97,7 +99,12 @@ public record ServerCheck(
     /** Returns a copy with a result that the caller has determined. */
     public ServerCheck with(Restriction restriction, LimitResult result) {
         return new ServerCheck(
-                config, start, heap, load, testAll(each -> each == restriction ? result : limits.get(each)), dataWarnings);
+                config,
+                start,
+                heap,
+                load,
+                testAll(each -> each == restriction ? result : limits.get(each)),
+                dataWarnings);
     }
 
     /** Returns a copy whose advice has a complete command. See {@link EnsembleCommandLines} for the parameters. */
@@ -145,7 +152,12 @@ public record ServerCheck(
 
     /** Returns the warnings that belong to no line of the configuration. */
     public List<String> warnings() {
-        return Stream.of(findings(Status.EXCEEDED), findings(Status.WARNING), dataWarnings, load.errors(), config.warnings())
+        return Stream.of(
+                        findings(Status.EXCEEDED),
+                        findings(Status.WARNING),
+                        dataWarnings,
+                        load.errors(),
+                        config.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.matriarch.cli.check;
 
-import io.matriarch.wire.Acl;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeView;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.metrics.SequenceMonitor;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.text.Hex;
 import java.util.Iterator;
@@ -76,7 +76,8 @@ record TreeFacts(
 
     private static boolean hasEmptyId(Znode node) {
         for (Acl entry : node.acl()) {
-            if ("x509".equals(entry.id().scheme()) && Objects.toString(entry.id().id(), "").isEmpty()) {
+            if ("x509".equals(entry.id().scheme())
+                    && Objects.toString(entry.id().id(), "").isEmpty()) {
                 return true;
             }
         }
@@ -84,7 +85,9 @@ record TreeFacts(
     }
 
     private static String emptyIdWarning(long count, Znode example) {
-        return (count == 1 ? "The ACL of " + example.path() + " has" : "The ACLs of " + count + " znodes, such as " + example.path() + ", have")
+        return (count == 1
+                        ? "The ACL of " + example.path() + " has"
+                        : "The ACLs of " + count + " znodes, such as " + example.path() + ", have")
                 + " the empty x509 ID, which matches every certificate without a subject. Set matriarch.x509.emptyIdentity=true"
                 + " while older servers run, and follow the steps in docs/security.md#certificates-without-a-subject.";
     }

@@ -1,17 +1,14 @@
 package io.matriarch.cli.contact;
 
-import org.apache.zookeeper.ZooDefs;
-import org.jspecify.annotations.Nullable;
-
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code --acl} option of commands that create znodes for a service. */
@@ -22,20 +19,26 @@ public final class AclOption {
     private static final Pattern MERGED_ENTRY =
             Pattern.compile(":[^:,\\\\]*,[^:,=]+:|[,;]\\s*(?:world|auth|digest|ip|sasl|x509):");
 
-    @Option(names = "--acl", paramLabel = "ACL", description = "ACL of new znodes and their new parents, such as auth::cdrwa,world:anyone:r. Default: the"
-+ " context's matriarch.acl, else world:anyone:cdrwa.")
-private @Nullable String flag;
+    @Option(
+            names = "--acl",
+            paramLabel = "ACL",
+            description = "ACL of new znodes and their new parents, such as auth::cdrwa,world:anyone:r. Default: the"
+                    + " context's matriarch.acl, else world:anyone:cdrwa.")
+    private @Nullable String flag;
 
-/** Returns the ACL of the option, else of the context, else the open ACL. Throws IllegalArgumentException if it is invalid. */
-public List<ACL> entries(@Nullable Context context) {
-String text = flag != null || context == null ? flag : context.acl();
-try { return text == null ? ZooDefs.Ids.OPEN_ACL_UNSAFE : parse(text); } catch (IllegalArgumentException e) {
-throw new IllegalArgumentException((flag == null ? "matriarch.acl in " + context : "--acl") + ": " + e.getMessage(), e);
-}
-}
+    /** Returns the ACL of the option, else of the context, else the open ACL. Throws IllegalArgumentException if it is invalid. */
+    public List<ACL> entries(@Nullable Context context) {
+        String text = flag != null || context == null ? flag : context.acl();
+        try {
+            return text == null ? ZooDefs.Ids.OPEN_ACL_UNSAFE : parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    (flag == null ? "matriarch.acl in " + context : "--acl") + ": " + e.getMessage(), e);
+        }
+    }
 
     /** Parses an ACL, or throws IllegalArgumentException. An id may contain colons and commas, so the permissions mark an entry's end. */
-public static List<ACL> parse(String text) {
+    public static List<ACL> parse(String text) {
         List<ACL> acl = new ArrayList<>();
         Matcher entry = ENTRY.matcher(text);
         int end = 0;
@@ -54,5 +57,4 @@ public static List<ACL> parse(String text) {
         }
         return acl;
     }
-
 }

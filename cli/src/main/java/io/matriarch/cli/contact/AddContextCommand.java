@@ -1,8 +1,8 @@
 package io.matriarch.cli.contact;
 
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +37,16 @@ final class AddContextCommand extends ContextCommand.Subcommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "A context file or its directory.")
     private @Nullable Path path;
 
-    @Option(names = "--servers", paramLabel = "HOSTS", description = "Client addresses as HOST[:PORT], separated by commas. A /CHROOT may follow.")
+    @Option(
+            names = "--servers",
+            paramLabel = "HOSTS",
+            description = "Client addresses as HOST[:PORT], separated by commas. A /CHROOT may follow.")
     private List<String> servers = List.of();
 
-    @Option(names = "--admin-urls", paramLabel = "URLS", description = "Admin ports, separated by commas (default: discovered).")
+    @Option(
+            names = "--admin-urls",
+            paramLabel = "URLS",
+            description = "Admin ports, separated by commas (default: discovered).")
     private List<String> adminUrls = List.of();
 
     @Option(names = "--ca", paramLabel = "FILE", description = "Use TLS, and trust the certificates in this file.")
@@ -52,7 +58,10 @@ final class AddContextCommand extends ContextCommand.Subcommand {
     @Option(names = "--key", paramLabel = "FILE", description = "The private key, if it is not in the file of --cert.")
     private @Nullable Path key;
 
-    @Option(names = "--auth", paramLabel = "SCHEME:SOURCE", description = "The file or environment variable with the credentials. Can be repeated.")
+    @Option(
+            names = "--auth",
+            paramLabel = "SCHEME:SOURCE",
+            description = "The file or environment variable with the credentials. Can be repeated.")
     private List<String> auth = List.of();
 
     @Option(names = "--jaas", paramLabel = "FILE", description = "A JAAS file with a Client section, for SASL.")
@@ -104,15 +113,21 @@ final class AddContextCommand extends ContextCommand.Subcommand {
         put(settings, ContextKeys.ADMIN_URLS, String.join(",", adminUrls));
         put(settings, ContextKeys.ACL, acl);
         put(settings, ContextKeys.JAAS, jaas);
-        put(settings, ContextKeys.AUTH,
-                auth.stream().map(source -> ClientOption.withAbsoluteFile(source, Path.of(""))).collect(Collectors.joining(",")));
+        put(
+                settings,
+                ContextKeys.AUTH,
+                auth.stream()
+                        .map(source -> ClientOption.withAbsoluteFile(source, Path.of("")))
+                        .collect(Collectors.joining(",")));
         put(settings, ContextKeys.SECURE, ca != null || certificate != null ? "true" : null);
         put(settings, "zookeeper.ssl.trustStore.location", ca);
         put(settings, KEY_STORE, certificate);
         for (String other : others) {
             require(other.matches("[\\w.-]+=.*"), "--set needs KEY=VALUE, such as zookeeper.fips-mode=false");
             String[] halves = other.split("=", 2);
-            require(!halves[0].endsWith(".password"), "do not put a password on the command line: set " + halves[0] + "Path=FILE");
+            require(
+                    !halves[0].endsWith(".password"),
+                    "do not put a password on the command line: set " + halves[0] + "Path=FILE");
             put(settings, halves[0], halves[1]);
         }
         return settings;
@@ -121,7 +136,9 @@ final class AddContextCommand extends ContextCommand.Subcommand {
     private static void put(Map<String, String> settings, String key, @Nullable Object value) {
         String text = value == null ? "" : value.toString().strip();
         if (!text.isEmpty()) {
-            settings.put(key, ContextKeys.isFile(key) ? Path.of(text).toAbsolutePath().toString() : text);
+            settings.put(
+                    key,
+                    ContextKeys.isFile(key) ? Path.of(text).toAbsolutePath().toString() : text);
         }
     }
 

@@ -1,21 +1,14 @@
 package io.matriarch.cli.contact;
 
-import java.util.function.Predicate;
-import io.matriarch.admin.connection.Address;
-import java.util.function.Supplier;
-import java.util.Map;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
-import io.matriarch.candidate.TlsSocket;
-import io.matriarch.storage.TextFileDecoder;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -30,13 +23,15 @@ public final class ClientOption {
     private @Nullable Selection selection;
 
     /** The context in effect, and the value of {@code --context} that selects it again. */
-    private record Selection(@Nullable String name, @Nullable Context context) {}
+    private record Selection(
+            @Nullable String name, @Nullable Context context) {}
 
     @Option(
             names = "--context",
             paramLabel = "NAME|PATH",
-            description = "The context that supplies servers, TLS and credentials, or 'none' (default: MATRIARCH_CONTEXT, else"
-                    + " that of 'matriarch context use').")
+            description =
+                    "The context that supplies servers, TLS and credentials, or 'none' (default: MATRIARCH_CONTEXT, else"
+                            + " that of 'matriarch context use').")
     private @Nullable String contextFlag;
 
     @Option(
@@ -75,7 +70,9 @@ public final class ClientOption {
     /** Returns whether the context and its credentials may also be used for the servers in {@code connectString}. */
     public boolean appliesTo(String connectString) {
         Context context = context();
-        return context == null || contexts.requested(contextFlag) != null || context.lists(ConnectionOptions.parse(connectString));
+        return context == null
+                || contexts.requested(contextFlag) != null
+                || context.lists(ConnectionOptions.parse(connectString));
     }
 
     /** Makes the next use decide again whether the default context applies. */
@@ -156,7 +153,8 @@ public final class ClientOption {
             arguments.addAll(List.of("--context", name));
         }
         for (String source : sources) {
-            String shown = isLiteral(source) ? source.replaceFirst("(?s):.*", ":FILE") : withAbsoluteFile(source, Path.of(""));
+            String shown =
+                    isLiteral(source) ? source.replaceFirst("(?s):.*", ":FILE") : withAbsoluteFile(source, Path.of(""));
             arguments.addAll(List.of("--auth", shown));
         }
         if (file != null) {
@@ -186,7 +184,8 @@ public final class ClientOption {
         int start = text.indexOf(':') + 1;
         String source = text.substring(start);
         Path path = directory.resolve(source).toAbsolutePath();
-        boolean isVariable = System.getenv(source) != null || (source.matches("[A-Z0-9_]*") && !Files.isRegularFile(path));
+        boolean isVariable =
+                System.getenv(source) != null || (source.matches("[A-Z0-9_]*") && !Files.isRegularFile(path));
         return start == 0 || isVariable ? text : text.substring(0, start) + path;
     }
 }

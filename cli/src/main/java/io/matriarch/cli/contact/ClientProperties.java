@@ -7,7 +7,6 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -29,7 +28,8 @@ final class ClientProperties {
             throw new IllegalArgumentException(origin + ": " + e.getMessage(), e);
         }
         Map<String, String> values = new TreeMap<>();
-        lines.stringPropertyNames().forEach(key -> values.put(key, lines.getProperty(key).strip()));
+        lines.stringPropertyNames()
+                .forEach(key -> values.put(key, lines.getProperty(key).strip()));
         return values;
     }
 
@@ -38,11 +38,12 @@ final class ClientProperties {
         ZKClientConfig settings = new ZKClientConfig();
         values.forEach((key, value) -> {
             if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {
-                throw new IllegalArgumentException(origin + ": " + key + " has no effect; the client setting is zookeeper." + key);
+                throw new IllegalArgumentException(
+                        origin + ": " + key + " has no effect; the client setting is zookeeper." + key);
             }
             if (key.equals(ContextKeys.JAAS)) {
- JaasFiles.add(origin, value);
- } else if (key.equals(ContextKeys.KRB5) && System.getProperty(key) == null) {
+                JaasFiles.add(origin, value);
+            } else if (key.equals(ContextKeys.KRB5) && System.getProperty(key) == null) {
                 System.setProperty(key, value);
             }
             settings.setProperty(key, value);

@@ -1,17 +1,17 @@
 package io.matriarch.cli.contact;
 
+import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleMembers;
-import java.util.function.Predicate;
+import io.matriarch.admin.report.SuggestedCommands;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.net.URI;
-import io.matriarch.admin.report.SuggestedCommands;
-import java.util.Collection;
-import io.matriarch.admin.connection.Address;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -117,7 +117,9 @@ public final class ConnectionOptions {
     /** Returns the builder of printed commands. They have no chroot, so their paths are absolute. */
     public SuggestedCommands suggestions() {
         String text = connectString();
-        String named = text != null && (text.contains("/") || ownConnectString() != null) ? text.replaceFirst("/.*", "") : null;
+        String named = text != null && (text.contains("/") || ownConnectString() != null)
+                ? text.replaceFirst("/.*", "")
+                : null;
         return new SuggestedCommands(named, client.arguments(), null);
     }
 

@@ -1,10 +1,10 @@
 package io.matriarch.cli.contact;
 
-import io.matriarch.admin.discovery.EnsembleMembers;
-import io.matriarch.server.config.ToolConfig;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Credentials;
+import io.matriarch.admin.discovery.EnsembleMembers;
+import io.matriarch.server.config.ToolConfig;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -40,10 +40,12 @@ public final class Context {
 
     /** Reads a context and checks its syntax. The files that it names are opened only when they are needed. */
     public static Context read(Path fileOrDirectory) {
-        Path file = (Files.isDirectory(fileOrDirectory) ? fileOrDirectory.resolve(FILE_NAME) : fileOrDirectory).toAbsolutePath();
+        Path file = (Files.isDirectory(fileOrDirectory) ? fileOrDirectory.resolve(FILE_NAME) : fileOrDirectory)
+                .toAbsolutePath();
         Map<String, String> lines = ClientProperties.read("context " + file, file);
         if (lines.isEmpty()) {
-            throw new IllegalArgumentException("context " + file + ": the file has no settings; expected at least " + ContextKeys.SERVERS);
+            throw new IllegalArgumentException(
+                    "context " + file + ": the file has no settings; expected at least " + ContextKeys.SERVERS);
         }
         return new Context(file, lines);
     }
@@ -88,7 +90,9 @@ public final class Context {
         } catch (URISyntaxException e) {
             // Reported below, without the value, which may contain a password.
         }
-        throw invalid(ContextKeys.ADMIN_URLS, "expected URLs such as https://zk1:8080, separated by commas and without credentials");
+        throw invalid(
+                ContextKeys.ADMIN_URLS,
+                "expected URLs such as https://zk1:8080, separated by commas and without credentials");
     }
 
     /** Returns the absolute path of the file. */
@@ -151,7 +155,12 @@ public final class Context {
         selected.keySet().removeIf(isWanted.negate());
         selected.forEach((key, value) -> {
             if (ContextKeys.isFile(key) && !Files.isReadable(Path.of(value))) {
-                throw invalid(key, value + (Files.notExists(Path.of(value)) ? " does not exist" : " is not readable by this user"));
+                throw invalid(
+                        key,
+                        value
+                                + (Files.notExists(Path.of(value))
+                                        ? " does not exist"
+                                        : " is not readable by this user"));
             }
         });
         return selected;
@@ -160,7 +169,8 @@ public final class Context {
     List<Credentials> credentials() {
         try {
             return list(ContextKeys.AUTH)
-                    .map(source -> Credentials.parse(ClientOption.withAbsoluteFile(source, file.resolveSibling("")), System.getenv()))
+                    .map(source -> Credentials.parse(
+                            ClientOption.withAbsoluteFile(source, file.resolveSibling("")), System.getenv()))
                     .toList();
         } catch (IllegalArgumentException e) {
             throw invalid(ContextKeys.AUTH, String.valueOf(e.getMessage()));
@@ -169,8 +179,10 @@ public final class Context {
 
     /** Returns whether there are {@code others}, and all are among the servers. Host names are not resolved. */
     boolean lists(Collection<Address> others) {
-        return !others.isEmpty() && others.stream().allMatch(other -> addresses.stream()
-                .anyMatch(own -> own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
+        return !others.isEmpty()
+                && others.stream().allMatch(other -> addresses.stream()
+                        .anyMatch(
+                                own -> own.port() == other.port() && own.host().equalsIgnoreCase(other.host())));
     }
 
     /** Returns whether all of {@code members} are among the servers. For a member without a client address, its host decides. */
@@ -178,7 +190,9 @@ public final class Context {
         return members.quorumAddresses().entrySet().stream().allMatch(member -> {
             Address client = members.clientAddresses().get(member.getKey());
             String host = member.getValue().get(0).host();
-            return client != null ? lists(List.of(client)) : addresses.stream().anyMatch(own -> own.host().equalsIgnoreCase(host));
+            return client != null
+                    ? lists(List.of(client))
+                    : addresses.stream().anyMatch(own -> own.host().equalsIgnoreCase(host));
         });
     }
 
@@ -192,7 +206,9 @@ public final class Context {
     }
 
     private Stream<String> list(String key) {
-        return Stream.of(values.getOrDefault(key, "").split(",", -1)).map(String::strip).filter(item -> !item.isEmpty());
+        return Stream.of(values.getOrDefault(key, "").split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty());
     }
 
     private IllegalArgumentException invalid(String key, String problem) {

@@ -66,7 +66,9 @@ public final class ContextCommand implements Callable<Integer> {
         @Override
         public final Integer call() {
             try {
-                run(((ContextCommand) spec.parent().userObject()).contexts, spec.commandLine().getOut());
+                run(
+                        ((ContextCommand) spec.parent().userObject()).contexts,
+                        spec.commandLine().getOut());
                 return ExitCode.OK;
             } catch (IllegalArgumentException e) {
                 throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -97,14 +99,18 @@ public final class ContextCommand implements Callable<Integer> {
         void run(Contexts contexts, PrintWriter out) throws IOException {
             String result = name.equals(Contexts.NONE)
                     ? "There is no default context now."
-                    : "The default context is now " + contexts.portable(name) + " (" + servers(contexts.read(name)) + ").";
+                    : "The default context is now " + contexts.portable(name) + " (" + servers(contexts.read(name))
+                            + ").";
             contexts.setDefault(name);
             out.println(result);
             noteOverride(contexts);
         }
     }
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "List the contexts, and mark the default one.")
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List the contexts, and mark the default one.")
     static final class ListAll extends Subcommand {
         @Override
         void run(Contexts contexts, PrintWriter out) {
@@ -118,9 +124,13 @@ public final class ContextCommand implements Callable<Integer> {
                 return;
             }
             Table table = new Table();
-            table.text("default", names.stream().map(name -> name.equals(chosen) ? "*" : "").toList());
+            table.text(
+                    "default",
+                    names.stream().map(name -> name.equals(chosen) ? "*" : "").toList());
             table.text("name", names);
-            table.text("servers", names.stream().map(name -> describe(contexts, name)).toList());
+            table.text(
+                    "servers",
+                    names.stream().map(name -> describe(contexts, name)).toList());
             table.lines().forEach(out::println);
             noteOverride(contexts);
         }
@@ -134,7 +144,10 @@ public final class ContextCommand implements Callable<Integer> {
         }
     }
 
-    @Command(name = "show", mixinStandardHelpOptions = true, description = "Print a context without its secrets, and check its files.")
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Print a context without its secrets, and check its files.")
     static final class Show extends Subcommand {
         @Parameters(paramLabel = "NAME|PATH", arity = "0..1", description = "Default: the selected context.")
         private @Nullable String name;
@@ -151,7 +164,10 @@ public final class ContextCommand implements Callable<Integer> {
         }
     }
 
-    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Remove a context. The files that it refers to stay.")
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Remove a context. The files that it refers to stay.")
     static final class Remove extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The name of the context.")
         private String name = "";

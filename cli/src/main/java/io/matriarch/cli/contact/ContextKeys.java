@@ -29,8 +29,17 @@ final class ContextKeys {
         QUORUM.stream()
                 .filter(key -> key.startsWith("ssl.quorum."))
                 .forEach(key -> keys.add(key.replace("ssl.quorum.", "zookeeper.ssl.")));
-        List.of("client.secure", "clientCnxnSocket", "fips-mode", "request.timeout", "sasl.client", "sasl.clientconfig",
-                        "sasl.client.username", "sasl.client.canonicalize.hostname", "server.principal", "server.realm")
+        List.of(
+                        "client.secure",
+                        "clientCnxnSocket",
+                        "fips-mode",
+                        "request.timeout",
+                        "sasl.client",
+                        "sasl.clientconfig",
+                        "sasl.client.username",
+                        "sasl.client.canonicalize.hostname",
+                        "server.principal",
+                        "server.realm")
                 .forEach(key -> keys.add(CLIENT + key));
         return keys;
     }
@@ -47,7 +56,8 @@ final class ContextKeys {
 
     /** Returns whether the value is the path of a file. */
     static boolean isFile(String key) {
-        return key.matches(".*Store\\.\\w*([lL]ocation|Path)") || List.of(JAAS, KRB5, QUORUM_JAAS).contains(key);
+        return key.matches(".*Store\\.\\w*([lL]ocation|Path)")
+                || List.of(JAAS, KRB5, QUORUM_JAAS).contains(key);
     }
 
     /** Returns whether the value is known not to be a secret. */

@@ -1,6 +1,5 @@
 package io.matriarch.cli.contact;
 
-import java.util.UUID;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,8 @@ public final class Contexts {
             String name = defaultName();
             return name == null ? null : read(name);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(e.getMessage() + " (this is the default context; 'matriarch context use none' unsets it)", e);
+            throw new IllegalArgumentException(
+                    e.getMessage() + " (this is the default context; 'matriarch context use none' unsets it)", e);
         }
     }
 
@@ -92,12 +93,16 @@ public final class Contexts {
     private IllegalArgumentException unknown(String name) {
         List<String> names = names();
         return new IllegalArgumentException("there is no context named '" + name + "'; "
-                + (names.isEmpty() ? "create one with 'matriarch context add'" : "the contexts are " + String.join(", ", names)));
+                + (names.isEmpty()
+                        ? "create one with 'matriarch context add'"
+                        : "the contexts are " + String.join(", ", names)));
     }
 
     /** Returns a form of {@code nameOrPath} that selects the same context in any working directory. */
     String portable(String nameOrPath) {
-        return nameOrPath.equals(NONE) || has(nameOrPath) ? nameOrPath : Path.of(nameOrPath).toAbsolutePath().toString();
+        return nameOrPath.equals(NONE) || has(nameOrPath)
+                ? nameOrPath
+                : Path.of(nameOrPath).toAbsolutePath().toString();
     }
 
     boolean has(String name) {
@@ -156,7 +161,8 @@ public final class Contexts {
 
     private static void checkName(String name) {
         if (!name.matches(NAME) || name.equals(NONE)) {
-            throw new IllegalArgumentException("invalid name '" + name + "': expected letters, digits and . _ @ -, and not '" + NONE + "'");
+            throw new IllegalArgumentException(
+                    "invalid name '" + name + "': expected letters, digits and . _ @ -, and not '" + NONE + "'");
         }
     }
 
@@ -199,7 +205,8 @@ public final class Contexts {
     }
 
     private static Path createPrivate(Path path) throws IOException {
-        return Files.createDirectories(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return Files.createDirectories(
+                path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     private void write(Path file, String text) throws IOException {
@@ -215,7 +222,8 @@ public final class Contexts {
 
     private static String line(Path file) {
         try {
-            return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+            return TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .strip();
         } catch (IOException e) {
             throw new IllegalArgumentException(file + ": " + TextFileDecoder.describeReadError(e), e);
         }

@@ -36,10 +36,12 @@ final class JaasFiles extends Configuration {
 
     private static Configuration read(String origin, String file) {
         try {
-            return Configuration.getInstance("JavaLoginConfig", new URIParameter(Path.of(file).toUri()));
+            return Configuration.getInstance(
+                    "JavaLoginConfig", new URIParameter(Path.of(file).toUri()));
         } catch (NoSuchAlgorithmException e) {
             // The JVM's message quotes a token, which could be a password.
-            throw new IllegalArgumentException(origin + ": the JAAS file " + file + " has a syntax error; check its quotes and semicolons");
+            throw new IllegalArgumentException(
+                    origin + ": the JAAS file " + file + " has a syntax error; check its quotes and semicolons");
         }
     }
 

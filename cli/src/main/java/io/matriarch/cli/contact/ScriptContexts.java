@@ -85,7 +85,8 @@ public final class ScriptContexts {
         if (file != null) {
             overrides.putAll(ClientProperties.read("-client-configuration " + file, file));
         }
-        return new ClientAccess(ClientProperties.of(context.toString(), context.clientSettings(overrides)), context.credentials());
+        return new ClientAccess(
+                ClientProperties.of(context.toString(), context.clientSettings(overrides)), context.credentials());
     }
 
     /**
@@ -93,9 +94,12 @@ public final class ScriptContexts {
      * local address. No password is sent.
      */
     public static ClientAccess localAccess(@Nullable Context context) {
-        Map<String, String> overrides = Map.of("zookeeper.client.secure", "true", "zookeeper.ssl.hostnameVerification", "false");
+        Map<String, String> overrides =
+                Map.of("zookeeper.client.secure", "true", "zookeeper.ssl.hostnameVerification", "false");
         return new ClientAccess(
-                context == null ? ClientProperties.of("", overrides) : ClientProperties.of(context.toString(), context.clientSettings(overrides)),
+                context == null
+                        ? ClientProperties.of("", overrides)
+                        : ClientProperties.of(context.toString(), context.clientSettings(overrides)),
                 List.of());
     }
 }

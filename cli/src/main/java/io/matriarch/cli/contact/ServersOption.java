@@ -1,15 +1,15 @@
 package io.matriarch.cli.contact;
 
-import java.util.stream.Collectors;
-import java.nio.file.Path;
-import io.matriarch.server.config.ToolConfig;
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.server.config.ToolConfig;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,7 +74,8 @@ public class ServersOption {
     public final SuggestedCommands suggestions() {
         SuggestedCommands commands = connection.suggestions();
         // Not every command has --config.
-        List<Address> configured = zooCfg != null && named().isEmpty() ? ConnectionOptions.clientsIn(zooCfg, isSecure) : List.of();
+        List<Address> configured =
+                zooCfg != null && named().isEmpty() ? ConnectionOptions.clientsIn(zooCfg, isSecure) : List.of();
         String servers = configured.stream().map(Address::toString).collect(Collectors.joining(","));
         return new SuggestedCommands(servers.isEmpty() ? commands.servers() : servers, commands.access(), zooCfg);
     }

@@ -1,11 +1,10 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-import io.matriarch.candidate.internal.will.WillExecutor;
-
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
+import io.matriarch.candidate.internal.client.ClientLogin;
+import io.matriarch.candidate.internal.will.WillExecutor;
 import io.matriarch.cli.option.CallerEnvironment;
 import java.io.File;
 import java.io.IOException;
@@ -40,7 +39,7 @@ final class CommandGuard implements Witness {
     private static final int KILLED = 128;
 
     private final ClientLogin login;
-private final Consumer<String> errorOutput;
+    private final Consumer<String> errorOutput;
     private final AtomicReference<String> lastWarning = new AtomicReference<>("");
 
     private @Nullable Process shell;
@@ -50,7 +49,8 @@ private final Consumer<String> errorOutput;
     private boolean isClosed;
 
     /** Starts the guard shell. {@code errorOutput} receives error messages, one line each. */
-    CommandGuard(ClientLogin login, Consumer<String> errorOutput) { this.login = login;
+    CommandGuard(ClientLogin login, Consumer<String> errorOutput) {
+        this.login = login;
         this.errorOutput = errorOutput;
         var unused = start();
     }

@@ -38,7 +38,7 @@ final class CommandLauncher {
     private static final List<String> SHELL_VARIABLES = List.of("PWD", "OLDPWD", "SHLVL", "PS1", "PS2", "_");
 
     private final List<String> command;
-private final Map<String, String> variables;
+    private final Map<String, String> variables;
     private final List<String> exactCommand;
     private final SecureRandom random = new SecureRandom();
     private final boolean canSetLimit = canSetLimit();
@@ -47,8 +47,10 @@ private final Map<String, String> variables;
     private final List<String> descriptorOpener;
 
     /** {@code command} must be the last arguments of this process. */
-    CommandLauncher(List<String> command, Map<String, String> variables, String stopSignal, Consumer<String> infoOutput) {
-        this.command = command; this.variables = variables;
+    CommandLauncher(
+            List<String> command, Map<String, String> variables, String stopSignal, Consumer<String> infoOutput) {
+        this.command = command;
+        this.variables = variables;
         this.exactCommand = withExactBytes(command);
         this.signalOptions =
                 env.map(program -> CallerSignals.options(program, stopSignal)).orElse(List.of());
@@ -65,7 +67,7 @@ private final Map<String, String> variables;
         ProcessBuilder builder =
                 CallerEnvironment.restore(new ProcessBuilder(command)).inheritIO();
         builder.environment().putAll(variables);
-builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
+        builder.environment().merge(MARK_VARIABLE, mark, (outer, own) -> outer + " " + own);
         if (exactCommand.equals(command) && !isExecutable(command.get(0))) {
             return builder; // so that the JVM reports the missing program
         }

@@ -1,11 +1,7 @@
 package io.matriarch.cli.elect;
 
-import java.util.Map;
-
-import io.matriarch.cli.contact.AclOption;
-
-import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionFollower;
@@ -13,6 +9,7 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Layout;
 import io.matriarch.candidate.Schedule;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.cli.contact.AclOption;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.metrics.MetricsEndpoint;
 import io.matriarch.cli.metrics.MetricsOption;
@@ -28,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -133,8 +131,8 @@ public final class ElectCommand implements Callable<Integer> {
     @Mixin
     private MetricsOption metrics = new MetricsOption();
 
-@Mixin
-private AclOption acl = new AclOption();
+    @Mixin
+    private AclOption acl = new AclOption();
 
     @Option(
             names = "--priority",
@@ -298,7 +296,8 @@ private AclOption acl = new AclOption();
         ClientAccess access = connection.client().access();
         ElectionSession.Builder session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .acl(acl.entries(connection.context())).rejoinAfterDataLoss(mayRejoin);
+                .acl(acl.entries(connection.context()))
+                .rejoinAfterDataLoss(mayRejoin);
         if (command.isEmpty()) {
             LeasePromise.disableLastWill();
             return session;
@@ -439,21 +438,23 @@ private AclOption acl = new AclOption();
     }
 
     /** Passes {@code --context} on to the commands. They inherit the other ways to select a context. */
-private Map<String, String> contextVariable() {
-List<String> arguments = connection.client().arguments();
-return has("--context") ? Map.of("MATRIARCH_CONTEXT", arguments.get(arguments.indexOf("--context") + 1)) : Map.of();
-}
+    private Map<String, String> contextVariable() {
+        List<String> arguments = connection.client().arguments();
+        return has("--context")
+                ? Map.of("MATRIARCH_CONTEXT", arguments.get(arguments.indexOf("--context") + 1))
+                : Map.of();
+    }
 
-private String connectString() {
+    private String connectString() {
         String named = connection.connectString();
         if (named != null) {
             say("joining the election at " + path + " on " + named);
             return named;
         }
         if (connection.context() != null) {
-throw usageError(connection.context() + " has no matriarch.servers: add them, or use --servers");
-}
-TestEnsemble own = TestEnsemble.start(1);
+            throw usageError(connection.context() + " has no matriarch.servers: add them, or use --servers");
+        }
+        TestEnsemble own = TestEnsemble.start(1);
         opened.push(own::close);
         complain("no --servers: using an embedded server, so every instance that is started like this one leads. Use"
                 + " it only to try elect. Other instances can join this one with --servers "

@@ -1,11 +1,10 @@
 package io.matriarch.cli.elect;
 
-import java.util.Map;
-
 import io.matriarch.cli.option.CallerEnvironment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +21,7 @@ final class HealthCommand implements BooleanSupplier {
     private static final int MAX_KILL_ROUNDS = 10;
 
     private final String command;
-private final Map<String, String> variables;
+    private final Map<String, String> variables;
     private final Duration timeout;
     private final Consumer<String> errorOutput;
 
@@ -40,7 +39,8 @@ private final Map<String, String> variables;
      * @param errorOutput receives one line for each change of the result
      */
     HealthCommand(String command, Map<String, String> variables, Duration timeout, Consumer<String> errorOutput) {
-        this.command = command; this.variables = variables;
+        this.command = command;
+        this.variables = variables;
         this.timeout = timeout;
         this.errorOutput = errorOutput;
     }
@@ -87,7 +87,7 @@ private final Map<String, String> variables;
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().putAll(variables);
-builder.environment().put(MARK_VARIABLE, mark);
+        builder.environment().put(MARK_VARIABLE, mark);
         Process process = builder.start();
         running = new ProcessTree(process.toHandle(), mark);
         return process;

@@ -1,10 +1,9 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.admin.report.SuggestedCommands;
-import java.util.List;
 import io.matriarch.admin.leader.ControlResult;
 import io.matriarch.admin.leader.LeaderControl;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.candidate.internal.znode.ResultCodes;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.option.TimeSpan;
@@ -15,6 +14,7 @@ import io.matriarch.wire.text.Escapes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.KeeperException;
@@ -73,7 +73,8 @@ abstract class LeaderRequestCommand implements Callable<Integer> {
             Progress progress = new ProgressLine(err, AnsiStyle.isTerminal() && !isJson);
             LeaderControl control = new LeaderControl(session.client(), path, timeoutMillis, progress);
             // The path is relative to the chroot, so the options stay as they are.
-            String check = new SuggestedCommands(null, connection.arguments(), null).line(List.of("leader"), "--path", path);
+            String check =
+                    new SuggestedCommands(null, connection.arguments(), null).line(List.of("leader"), "--path", path);
             notice.enter("The request is withdrawn unless it was already accepted. Check with " + check);
             ControlResult result = send(control);
             notice.enter(Escapes.printable(result.message()));

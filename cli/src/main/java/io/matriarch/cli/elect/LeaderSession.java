@@ -1,8 +1,8 @@
 package io.matriarch.cli.elect;
 
+import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.connection.SessionProbe;
 import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.internal.client.ClientSettings;
 import io.matriarch.candidate.internal.client.ConnectString;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -12,8 +12,6 @@ import io.matriarch.wire.text.Escapes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
@@ -105,7 +103,8 @@ final class LeaderSession implements AutoCloseable {
         SessionProbe probe = SessionProbe.of(access, parsed.addresses(), limit);
         if (!probe.await(connected, true)) {
             throw new IOException("no server of " + servers
-                    + (limit.isOver() ? " responded within " + timeoutMillis + " ms: " : " can be used: ") + probe.summary());
+                    + (limit.isOver() ? " responded within " + timeoutMillis + " ms: " : " can be used: ")
+                    + probe.summary());
         }
         return opened;
     }

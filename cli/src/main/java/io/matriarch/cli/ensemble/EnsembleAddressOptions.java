@@ -33,7 +33,8 @@ public final class EnsembleAddressOptions extends ServersOption {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         if (configFile != null) {
             // Members on one host cannot all use the file's clientPort, so such an address identifies none of them.
-            EnsembleMembers.read(configFile, isSecure()).clientAddresses()
+            EnsembleMembers.read(configFile, isSecure())
+                    .clientAddresses()
                     .forEach((sid, address) -> addresses.put(address, addresses.containsKey(address) ? null : sid));
         }
         named().forEach(address -> addresses.putIfAbsent(address, null));
@@ -41,7 +42,10 @@ public final class EnsembleAddressOptions extends ServersOption {
             throw wrong(
                     configFile == null
                             ? "--servers or --config is missing, and no --context names servers"
-                            : configFile + " has no client ports: add --servers" + (isSecure() ? "" : ". A secureClientPort needs the TLS settings of --context or --client-configuration"));
+                            : configFile + " has no client ports: add --servers"
+                                    + (isSecure()
+                                            ? ""
+                                            : ". A secureClientPort needs the TLS settings of --context or --client-configuration"));
         }
         return addresses;
     }

@@ -1,15 +1,11 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.discovery.LeaderTransfer;
-import java.util.Objects;
-
-import java.util.function.Predicate;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.discovery.EnsembleReport;
+import io.matriarch.admin.discovery.LeaderTransfer;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.RestartPlan;
 import io.matriarch.admin.restart.RollingRestart;
@@ -18,8 +14,10 @@ import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -101,7 +99,9 @@ public final class RollingRestartCommand implements Callable<Integer> {
             });
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
-            spec.commandLine().getErr().println(Wrapping.atTerminal(whom.suggestions().complete(String.valueOf(e.getMessage()))));
+            spec.commandLine()
+                    .getErr()
+                    .println(Wrapping.atTerminal(whom.suggestions().complete(String.valueOf(e.getMessage()))));
             return ExitCode.USAGE;
         } catch (IOException e) {
             spec.commandLine().getErr().println("cannot run the restart command: " + e.getMessage());

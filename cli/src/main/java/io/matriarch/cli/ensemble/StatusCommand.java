@@ -62,7 +62,9 @@ public final class StatusCommand implements Callable<Integer> {
         }
         FailoverForecast forecast =
                 ensemble.leader() == null ? null : FailoverForecast.ifKnown(ensemble, journals(network, ensemble));
-        List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream().map(whom.suggestions()::complete).toList();
+        List<String> concerns = EnsembleWarnings.of(ensemble, forecast).stream()
+                .map(whom.suggestions()::complete)
+                .toList();
         print(out, ensemble, forecast, concerns);
         if (ensemble.isUnreachable()) {
             return ExitCode.USAGE;

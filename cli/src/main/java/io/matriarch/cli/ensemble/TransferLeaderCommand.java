@@ -1,12 +1,11 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.admin.discovery.LeaderTransfer;
-
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.CannotVerifyException;
 import io.matriarch.admin.discovery.EnsembleDiscovery;
+import io.matriarch.admin.discovery.LeaderTransfer;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Spec;
                     + " target. The other servers then follow the target without an election. Clients keep their"
                     + " connections, and the new leader processes the requests that arrive during the transfer.%n",
             "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, from"
-+ " an administrator, or from anyone if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
+                    + " an administrator, or from anyone if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
                     + " the request or be the target. The Matriarch servers must form a quorum.%n",
             "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
         },
@@ -85,8 +84,7 @@ public final class TransferLeaderCommand implements Callable<Integer> {
 
     private int transfer(Network network, Address server) throws IOException {
         long beganNanos = System.nanoTime();
-        String answer =
-                LeaderTransfer.request(network, server, target);
+        String answer = LeaderTransfer.request(network, server, target);
         if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
             spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
             return ExitCode.OK;

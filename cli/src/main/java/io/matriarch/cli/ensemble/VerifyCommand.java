@@ -133,7 +133,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private void checkArguments() {
         if (!servers.isGiven() && configFile == null) {
-            throw new ParameterException(spec.commandLine(), "--servers or --config is missing, and no --context names servers");
+            throw new ParameterException(
+                    spec.commandLine(), "--servers or --config is missing, and no --context names servers");
         }
         if (isFull && isLeaderOnly) {
             throw new ParameterException(spec.commandLine(), "--full and --leader-only cannot be combined.");
@@ -143,8 +144,9 @@ public final class VerifyCommand implements Callable<Integer> {
     private int verify(Network network, VerifyReport report, Progress progress)
             throws CannotVerifyException, InterruptedException {
         List<Address> clientAddresses = servers.named();
-        EnsembleMembers members =
-                configFile != null ? EnsembleMembers.read(configFile, network.access().isSecure()) : EnsembleMembers.query(clientAddresses, network);
+        EnsembleMembers members = configFile != null
+                ? EnsembleMembers.read(configFile, network.access().isSecure())
+                : EnsembleMembers.query(clientAddresses, network);
         if (clientAddresses.isEmpty()) {
             clientAddresses =
                     members.clientAddresses().values().stream().distinct().toList();
@@ -155,7 +157,8 @@ public final class VerifyCommand implements Callable<Integer> {
         if (members.quorumAddresses().containsKey(id)) {
             throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
         }
-        QuorumConnector connector = QuorumConnector.of(servers.observer(), network).diagnosing(clientAddresses);
+        QuorumConnector connector =
+                QuorumConnector.of(servers.observer(), network).diagnosing(clientAddresses);
         for (int joins = 1; ; joins++) {
             try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
                 report.joined(observer, id);

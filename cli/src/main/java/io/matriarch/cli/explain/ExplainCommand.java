@@ -92,7 +92,8 @@ public final class ExplainCommand implements Callable<Integer> {
             servers.connection().worksOnFiles(List.of());
         }
         if (!servers.isGiven() && dataDirs.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--servers or --data-dir is missing, and no --context names servers");
+            throw new ParameterException(
+                    spec.commandLine(), "--servers or --data-dir is missing, and no --context names servers");
         }
         if (last < 1 || last > MAX_ELECTIONS) {
             throw new ParameterException(

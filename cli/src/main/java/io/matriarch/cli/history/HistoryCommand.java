@@ -1,11 +1,9 @@
 package io.matriarch.cli.history;
 
-import io.matriarch.backup.archive.SourceConfig;
-import java.util.Optional;
-import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.admin.report.Progress;
 import io.matriarch.backup.archive.ArchiveException;
 import io.matriarch.backup.archive.Moment;
+import io.matriarch.backup.archive.SourceConfig;
 import io.matriarch.backup.history.ClientSources;
 import io.matriarch.backup.history.HistoryListing;
 import io.matriarch.backup.history.HistoryOutput;
@@ -24,6 +22,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -128,10 +127,10 @@ public final class HistoryCommand implements Callable<Integer> {
     public Integer call() {
         validatePath();
         if (SourceConfig.isConfig(source) && !namesAdminPorts()) {
- connection.worksOnConfig(source);
- } else {
- connection.worksOnFiles(List.of());
- }
+            connection.worksOnConfig(source);
+        } else {
+            connection.worksOnFiles(List.of());
+        }
         PrintWriter out = spec.commandLine().getOut();
         try {
             new HistoryListing(settings(), sources(), this::sourcesOfMembers, output(out)).run();
@@ -189,7 +188,12 @@ public final class HistoryCommand implements Callable<Integer> {
 
     private ClientSources sources() {
         try {
-            return new ClientSources(clientSources, connection.connectString(), connection.client().access(), connection.adminUrls(), connection.suggestions());
+            return new ClientSources(
+                    clientSources,
+                    connection.connectString(),
+                    connection.client().access(),
+                    connection.adminUrls(),
+                    connection.suggestions());
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

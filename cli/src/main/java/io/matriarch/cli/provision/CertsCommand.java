@@ -1,8 +1,13 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.Operator;
+import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.Inventory.Rotation;
+import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.cli.provision.directory.IssuedCertificate;
+import io.matriarch.cli.terminal.Table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,171 +26,210 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** {@code matriarch certs}: the life of certificates and authorities. */
-@Command(name = "certs", mixinStandardHelpOptions = true, description = "List and renew certificates, and rotate their authorities.", commandListHeading = "%nCommands:%n", subcommands = {CertsCommand.Status.class,CertsCommand.Renew.class,CertsCommand.Rotate.class})
+@Command(
+        name = "certs",
+        mixinStandardHelpOptions = true,
+        description = "List and renew certificates, and rotate their authorities.",
+        commandListHeading = "%nCommands:%n",
+        subcommands = {CertsCommand.Status.class, CertsCommand.Renew.class, CertsCommand.Rotate.class})
 public final class CertsCommand extends ProvisionCommand.Group {
 
     private static Certificates certificates(Deployment deployment) throws OperationException {
         if (!deployment.inventory().blueprint().tls()) {
-            throw new OperationException(deployment.directory().root() + " was created with --plaintext, and has no certificates");
+            throw new OperationException(
+                    deployment.directory().root() + " was created with --plaintext, and has no certificates");
         }
         return new Certificates(deployment.directory());
     }
 
     private static String handOut(EnsembleDirectory directory) {
         return "Copy these directories to where they are used, and restart their clients:\n"
-                + Stream.concat(Stream.of(directory.admin(), directory.backup()), directory.inventory().apps().stream().map(directory::of))
-                        .map(path -> "\n  " + path).collect(Collectors.joining());
+                + Stream.concat(
+                                Stream.of(directory.admin(), directory.backup()),
+                                directory.inventory().apps().stream().map(directory::of))
+                        .map(path -> "\n  " + path)
+                        .collect(Collectors.joining());
     }
 
     private static LocalDate day(IssuedCertificate certificate) {
         return LocalDate.ofInstant(certificate.expiry(), ZoneOffset.UTC);
     }
 
-@Command(name = "status", mixinStandardHelpOptions = true, description = {"List the certificates, and the servers and clients that use older ones.%n", "The command fails if a server or a connected client has an older certificate, if a rotation is"
- + " unfinished, or if a certificate expires within 30 days or a third of its lifetime, whichever is"
- + " shorter.%n", ProvisionCommand.EXIT_CODES}, footerHeading = "%nExamples:%n", footer = {"  matriarch certs status"})
-static final class Status extends DirectoryCommand.Only {
-@Override
- void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException {
+    @Command(
+            name = "status",
+            mixinStandardHelpOptions = true,
+            description = {
+                "List the certificates, and the servers and clients that use older ones.%n",
+                "The command fails if a server or a connected client has an older certificate, if a rotation is"
+                        + " unfinished, or if a certificate expires within 30 days or a third of its lifetime, whichever is"
+                        + " shorter.%n",
+                ProvisionCommand.EXIT_CODES
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  matriarch certs status"})
+    static final class Status extends DirectoryCommand.Only {
+        @Override
+        void execute(Deployment deployment, Operator operator)
+                throws OperationException, IOException, InterruptedException {
 
-        Certificates issued = certificates(deployment);
-        Path root = deployment.directory().root();
-        List<IssuedCertificate> all = new ArrayList<>(issued.serverAuthorities());
-        all.addAll(issued.clientAuthorities());
-        Instant soon = Instant.now().plusMillis(Math.min(TimeUnit.DAYS.toMillis(30), deployment.inventory().blueprint().validMillis() / 3));
-        String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
-        all.addAll(issued.ofClients());
-        Set<String> problems = new LinkedHashSet<>();
-        LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
-        for (Server server : deployment.inventory().members()) {
-            all.add(issued.of(server));
-            String outdated = loaded.whyOutdated(server);
-            try {
-                if (outdated != null) {
-                    problems.add(outdated + ". Run: " + command("deploy", root));
-                } else {
-                    loaded.outdatedClients(server).forEach(client -> problems.add(client + " is connected with an older certificate."));
+            Certificates issued = certificates(deployment);
+            Path root = deployment.directory().root();
+            List<IssuedCertificate> all = new ArrayList<>(issued.serverAuthorities());
+            all.addAll(issued.clientAuthorities());
+            Instant soon = Instant.now()
+                    .plusMillis(Math.min(
+                            TimeUnit.DAYS.toMillis(30),
+                            deployment.inventory().blueprint().validMillis() / 3));
+            String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
+            all.addAll(issued.ofClients());
+            Set<String> problems = new LinkedHashSet<>();
+            LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
+            for (Server server : deployment.inventory().members()) {
+                all.add(issued.of(server));
+                String outdated = loaded.whyOutdated(server);
+                try {
+                    if (outdated != null) {
+                        problems.add(outdated + ". Run: " + command("deploy", root));
+                    } else {
+                        loaded.outdatedClients(server)
+                                .forEach(client -> problems.add(client + " is connected with an older certificate."));
+                    }
+                } catch (IOException e) {
+                    problems.add(String.valueOf(e.getMessage()));
                 }
-            } catch (IOException e) {
-                problems.add(String.valueOf(e.getMessage()));
+            }
+            all.sort(Comparator.comparing(IssuedCertificate::file));
+            Table table = new Table();
+            table.text(
+                    "file",
+                    all.stream()
+                            .map(each -> root.relativize(each.file()).toString())
+                            .toList());
+            table.text("expires", all.stream().map(each -> day(each).toString()).toList());
+            table.text("subject", all.stream().map(IssuedCertificate::subject).toList());
+            table.lines().forEach(this::print);
+            if (all.stream().anyMatch(each -> each.expiry().isBefore(soon))) {
+                problems.add("Certificates have expired or expire soon. Run: " + command(remedy, root));
+            }
+            if (deployment.inventory().rotation() != Rotation.NONE) {
+                problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
+            }
+            if (!problems.isEmpty()) {
+                throw new OperationException("the certificates need attention:\n  " + String.join("\n  ", problems));
+            }
+            print("\nAll servers and connected clients use these certificates.");
+        }
+    }
+
+    @Command(
+            name = "renew",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Replace all keys and certificates, without a restart.%n",
+                "The authorities stay, so the old certificates work until they expire. The command copies the"
+                        + " servers' files, and waits until each server has loaded them. You copy those of the clients.%n",
+                ProvisionCommand.EXIT_CODES
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  matriarch certs renew"})
+    static final class Renew extends DirectoryCommand.Only {
+        @Mixin
+        private TransportOptions transport = new TransportOptions();
+
+        @Override
+        void execute(Deployment deployment, Operator operator)
+                throws OperationException, IOException, InterruptedException {
+
+            Certificates issued = certificates(deployment);
+            transport.applyTo(deployment.directory());
+            deployment.refresh();
+            issued.renew();
+            deployment.distributeCertificates();
+            print("All servers use new certificates, which expire on "
+                    + day(issued.of(deployment.inventory().members().get(0))) + ".");
+            print(handOut(deployment.directory()));
+        }
+    }
+
+    @Command(
+            name = "rotate",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Replace both authorities and all certificates, without a restart.%n",
+                "The first run makes the servers trust the old and the new authorities, and writes new files for"
+                        + " the clients. When all clients use those, run it with --finish. The servers then change their"
+                        + " own certificates, and reject all old ones. Every member must be running.%n",
+                ProvisionCommand.EXIT_CODES
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  matriarch certs rotate", "  matriarch certs rotate --finish"})
+    static final class Rotate extends DirectoryCommand.Only {
+        @Mixin
+        private TransportOptions transport = new TransportOptions();
+
+        @Option(names = "--finish", description = "Stop trusting the old authorities.")
+        private boolean finishes;
+
+        @Option(
+                names = "--force",
+                description = "With --finish, continue although clients are connected with older certificates.")
+        private boolean isForced;
+
+        @Override
+        void execute(Deployment deployment, Operator operator)
+                throws OperationException, IOException, InterruptedException {
+
+            Certificates issued = certificates(deployment);
+            Path root = deployment.directory().root();
+            Rotation stage = deployment.inventory().rotation();
+            if (finishes
+                    && (stage == Rotation.TRUSTED
+                            || (stage == Rotation.NONE && deployment.inventory().generation() == 1))) {
+                throw new OperationException(
+                        "the clients have no new certificates yet. First run: " + command("certs rotate", root));
+            } else if (!finishes && stage == Rotation.SERVERS_ISSUED) {
+                throw new OperationException(
+                        "the end of a rotation was interrupted. Run: " + command("certs rotate --finish", root));
+            }
+            transport.applyTo(deployment.directory());
+            deployment.refresh();
+            deployment.distributeCertificates();
+            if (finishes && stage == Rotation.CLIENTS_ISSUED && !isForced) {
+                requireCurrentClients(deployment);
+            }
+            while (deployment.inventory().rotation() != (finishes ? Rotation.NONE : Rotation.CLIENTS_ISSUED)) {
+                issued.advanceRotation();
+                report(
+                        switch (deployment.inventory().rotation()) {
+                            case TRUSTED -> "Adding the new authorities to the servers' trust stores.";
+                            case CLIENTS_ISSUED -> "Issuing the clients' certificates.";
+                            case SERVERS_ISSUED -> "Replacing the servers' certificates.";
+                            case NONE -> "Removing the old authorities from the servers' trust stores.";
+                        });
+                deployment.distributeCertificates();
+            }
+            if (finishes) {
+                print("The rotation is complete, and the servers accept no new connection with an old certificate.");
+                print("If a key was stolen, also restart one server at a time, and give the clients their new ca.pem.");
+            } else {
+                print("The servers trust the old and the new authorities.\n" + handOut(deployment.directory()));
+                print("\nThen run: " + command("certs rotate --finish", root));
             }
         }
-        all.sort(Comparator.comparing(IssuedCertificate::file));
-        Table table = new Table();
-        table.text("file", all.stream().map(each -> root.relativize(each.file()).toString()).toList());
-        table.text("expires", all.stream().map(each -> day(each).toString()).toList());
-        table.text("subject", all.stream().map(IssuedCertificate::subject).toList());
-        table.lines().forEach(this::print);
-        if (all.stream().anyMatch(each -> each.expiry().isBefore(soon))) {
-            problems.add("Certificates have expired or expire soon. Run: " + command(remedy, root));
+
+        private static void requireCurrentClients(Deployment deployment) throws IOException, OperationException {
+            LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
+            Set<String> outdated = new TreeSet<>();
+            for (Server server : deployment.inventory().members()) {
+                outdated.addAll(loaded.outdatedClients(server));
+            }
+            if (!outdated.isEmpty()) {
+                throw new OperationException(
+                        "these clients are connected with an older certificate, and might not be able to reconnect:\n  "
+                                + String.join("\n  ", outdated)
+                                + "\nGive them their new files and restart them, or add --force.");
+            }
         }
-        if (deployment.inventory().rotation() != Rotation.NONE) {
-            problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
-        }
-        if (!problems.isEmpty()) {
-            throw new OperationException("the certificates need attention:\n  " + String.join("\n  ", problems));
-        }
-        print("\nAll servers and connected clients use these certificates.");
     }
 }
-
-@Command(name = "renew", mixinStandardHelpOptions = true, description = {"Replace all keys and certificates, without a restart.%n", "The authorities stay, so the old certificates work until they expire. The command copies the"
- + " servers' files, and waits until each server has loaded them. You copy those of the clients.%n", ProvisionCommand.EXIT_CODES}, footerHeading = "%nExamples:%n", footer = {"  matriarch certs renew"})
-static final class Renew extends DirectoryCommand.Only {
-@Mixin
- private TransportOptions transport = new TransportOptions();
-
-@Override
- void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException {
-
-        Certificates issued = certificates(deployment);
-        transport.applyTo(deployment.directory());
-        deployment.refresh();
-        issued.renew();
-        deployment.distributeCertificates();
-        print("All servers use new certificates, which expire on " + day(issued.of(deployment.inventory().members().get(0))) + ".");
-        print(handOut(deployment.directory()));
-    }
-}
-
-@Command(name = "rotate", mixinStandardHelpOptions = true, description = {"Replace both authorities and all certificates, without a restart.%n", "The first run makes the servers trust the old and the new authorities, and writes new files for"
- + " the clients. When all clients use those, run it with --finish. The servers then change their"
- + " own certificates, and reject all old ones. Every member must be running.%n", ProvisionCommand.EXIT_CODES}, footerHeading = "%nExamples:%n", footer = {"  matriarch certs rotate","  matriarch certs rotate --finish"})
-static final class Rotate extends DirectoryCommand.Only {
-@Mixin
- private TransportOptions transport = new TransportOptions();
-
-
-    @Option(names = "--finish", description = "Stop trusting the old authorities.")
-    private boolean finishes;
-
-    @Option(names = "--force", description = "With --finish, continue although clients are connected with older certificates.")
-    private boolean isForced;
-
-@Override
- void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException {
-
-        Certificates issued = certificates(deployment);
-        Path root = deployment.directory().root();
-        Rotation stage = deployment.inventory().rotation();
-        if (finishes && (stage == Rotation.TRUSTED || (stage == Rotation.NONE && deployment.inventory().generation() == 1))) {
-            throw new OperationException("the clients have no new certificates yet. First run: " + command("certs rotate", root));
-        } else if (!finishes && stage == Rotation.SERVERS_ISSUED) {
-            throw new OperationException("the end of a rotation was interrupted. Run: " + command("certs rotate --finish", root));
-        }
-        transport.applyTo(deployment.directory());
-        deployment.refresh();
-        deployment.distributeCertificates();
-        if (finishes && stage == Rotation.CLIENTS_ISSUED && !isForced) {
-            requireCurrentClients(deployment);
-        }
-        while (deployment.inventory().rotation() != (finishes ? Rotation.NONE : Rotation.CLIENTS_ISSUED)) {
-            issued.advanceRotation();
-            report(switch (deployment.inventory().rotation()) {
-                case TRUSTED -> "Adding the new authorities to the servers' trust stores.";
-                case CLIENTS_ISSUED -> "Issuing the clients' certificates.";
-                case SERVERS_ISSUED -> "Replacing the servers' certificates.";
-                case NONE -> "Removing the old authorities from the servers' trust stores.";
-            });
-            deployment.distributeCertificates();
-        }
-        if (finishes) {
-            print("The rotation is complete, and the servers accept no new connection with an old certificate.");
-            print("If a key was stolen, also restart one server at a time, and give the clients their new ca.pem.");
-        } else {
-            print("The servers trust the old and the new authorities.\n" + handOut(deployment.directory()));
-            print("\nThen run: " + command("certs rotate --finish", root));
-        }
-    }
-
-    private static void requireCurrentClients(Deployment deployment) throws IOException, OperationException {
-        LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
-        Set<String> outdated = new TreeSet<>();
-        for (Server server : deployment.inventory().members()) {
-            outdated.addAll(loaded.outdatedClients(server));
-        }
-        if (!outdated.isEmpty()) {
-            throw new OperationException("these clients are connected with an older certificate, and might not be able to reconnect:\n  "
-                    + String.join("\n  ", outdated) + "\nGive them their new files and restart them, or add --force.");
-        }
-    }
-}}

@@ -1,45 +1,42 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.Operator;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** {@code matriarch deploy}: installs and starts the servers. */
-@Command(name = "deploy", mixinStandardHelpOptions = true, description = {"Install and start the servers that init has described.%n", "The command copies each host's directory over ssh, and runs its setup script. It then waits"
- + " until all servers are serving, and protects the root znode. Repeat it after an interruption, or"
- + " to set up a member whose host or disk was wiped. It never restarts or upgrades a server, and"
- + " refuses a host with another server's data.%n", ProvisionCommand.EXIT_CODES}, footerHeading = "%nExamples:%n", footer = {"  matriarch deploy","  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb"})
+@Command(
+        name = "deploy",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Install and start the servers that init has described.%n",
+            "The command copies each host's directory over ssh, and runs its setup script. It then waits"
+                    + " until all servers are serving, and protects the root znode. Repeat it after an interruption, or"
+                    + " to set up a member whose host or disk was wiped. It never restarts or upgrades a server, and"
+                    + " refuses a host with another server's data.%n",
+            ProvisionCommand.EXIT_CODES
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  matriarch deploy", "  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb"})
 public final class DeployCommand extends DirectoryCommand.Only {
-@Mixin
- private TransportOptions transport = new TransportOptions();
+    @Mixin
+    private TransportOptions transport = new TransportOptions();
 
-@Override
- void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException {
+    @Override
+    void execute(Deployment deployment, Operator operator)
+            throws OperationException, IOException, InterruptedException {
 
         transport.applyTo(deployment.directory());
         deployment.deploy();
-        print("The ensemble is serving at " + deployment.inventory().addresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
-        print("Check it with: matriarch ensemble status --context " + ShellWords.quoted(deployment.directory().admin()));
+        print("The ensemble is serving at "
+                + deployment.inventory().addresses().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(",")));
+        print("Check it with: matriarch ensemble status --context "
+                + ShellWords.quoted(deployment.directory().admin()));
     }
 }

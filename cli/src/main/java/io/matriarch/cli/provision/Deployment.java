@@ -1,13 +1,18 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.Operator;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.Blueprint;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.core.quorum.Configuration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,25 +23,9 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
-import org.jspecify.annotations.Nullable;
-
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
+import org.jspecify.annotations.Nullable;
 
 /** Brings the hosts and the running ensemble into line with an {@link EnsembleDirectory}. */
 final class Deployment {
@@ -52,15 +41,24 @@ final class Deployment {
         this.hosts = new HostSetup(directory, operator);
     }
 
-    EnsembleDirectory directory() { return directory; }
+    EnsembleDirectory directory() {
+        return directory;
+    }
 
-    Inventory inventory() { return directory.inventory(); }
+    Inventory inventory() {
+        return directory.inventory();
+    }
 
-    HostSetup hosts() { return hosts; }
+    HostSetup hosts() {
+        return hosts;
+    }
 
     /** Connects as the administrator, with the current files. */
     Network network() {
-        return new Network(null, (int) Math.max(1, Math.min(TIMEOUT_MILLIS, operator.leftMillis())), Context.read(directory.admin()).access());
+        return new Network(
+                null,
+                (int) Math.max(1, Math.min(TIMEOUT_MILLIS, operator.leftMillis())),
+                Context.read(directory.admin()).access());
     }
 
     private EnsembleReport query() {
@@ -85,19 +83,25 @@ final class Deployment {
             EnsembleReport report = query();
             ServerReport leader = report.leader();
             if (report.isUnreachable()) {
-                throw new OperationException("no server responds: " + MemberChange.whyNotServing(report) + ". Start them with 'matriarch deploy'.");
+                throw new OperationException("no server responds: " + MemberChange.whyNotServing(report)
+                        + ". Start them with 'matriarch deploy'.");
             }
-            return leader == null ? MemberChange.whyNotServing(report) : operator.inSession(leader.address(), network().access(), client -> {
-                live.set(Configuration.parse(new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
-                // Only the superuser passes the ACL check of this znode. The version then fails, so nothing changes.
-                try {
-                    client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
-                } catch (KeeperException.BadVersionException expected) {
-                    // This is the directory's own ensemble.
-                }
-                new Subtrees(client, admin).protectRoot(inventory().blueprint().tls());
-                return work.obstacle(client);
-            });
+            return leader == null
+                    ? MemberChange.whyNotServing(report)
+                    : operator.inSession(leader.address(), network().access(), client -> {
+                        live.set(Configuration.parse(
+                                new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
+                        // Only the superuser passes the ACL check of this znode. The version then fails, so nothing
+                        // changes.
+                        try {
+                            client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, Integer.MIN_VALUE);
+                        } catch (KeeperException.BadVersionException expected) {
+                            // This is the directory's own ensemble.
+                        }
+                        new Subtrees(client, admin)
+                                .protectRoot(inventory().blueprint().tls());
+                        return work.obstacle(client);
+                    });
         });
         directory.save(inventory().with(Objects.requireNonNull(live.get())));
     }
@@ -114,9 +118,14 @@ final class Deployment {
         Blueprint ports = inventory().blueprint();
         operator.await("the servers", () -> {
             EnsembleReport report = query();
-            return report.leader() != null && report.servers().stream().filter(report::isMember).allMatch(ServerReport::isServing) ? null
+            return report.leader() != null
+                            && report.servers().stream()
+                                    .filter(report::isMember)
+                                    .allMatch(ServerReport::isServing)
+                    ? null
                     : MemberChange.whyNotServing(report) + " (this machine needs port " + ports.clientPort()
-                            + ", and the servers need each other's ports " + ports.quorumPort() + " and " + ports.electionPort() + ")";
+                            + ", and the servers need each other's ports " + ports.quorumPort() + " and "
+                            + ports.electionPort() + ")";
         });
         administer(client -> null);
         if (ports.tls()) {
@@ -138,7 +147,11 @@ final class Deployment {
 
     private @Nullable String whyOutdated() {
         LoadedCertificates loaded = new LoadedCertificates(directory, network());
-        return inventory().members().stream().map(loaded::whyOutdated).filter(Objects::nonNull).findFirst().orElse(null);
+        return inventory().members().stream()
+                .map(loaded::whyOutdated)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** A host that fails does not keep the others from their files. */
@@ -150,7 +163,8 @@ final class Deployment {
             }
         }
         if (!failed.isEmpty()) {
-            throw new OperationException("the setup failed on " + String.join(", ", failed) + ". Correct the cause, and run the command again."
+            throw new OperationException("the setup failed on " + String.join(", ", failed)
+                    + ". Correct the cause, and run the command again."
                     + (inventory().founded() ? " If a host is lost, use 'matriarch member replace'." : ""));
         }
     }

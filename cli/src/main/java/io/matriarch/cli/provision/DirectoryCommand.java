@@ -1,6 +1,9 @@
 package io.matriarch.cli.provision;
 
+import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.Operator;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.Contexts;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
@@ -10,34 +13,26 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** A command that works on the directory of {@code init}. */
 abstract class DirectoryCommand extends ProvisionCommand {
-    @Option(names = "--dir", paramLabel = "DIR", description = "The directory that init created (default: ./ensemble, else the one that contains the selected context).")
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "The directory that init created (default: ./ensemble, else the one that contains the selected context).")
     private @Nullable Path named;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = TimeSpan.class, defaultValue = "10m",
-            description = "Give up after this long; the command continues when it is repeated (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            defaultValue = "10m",
+            description =
+                    "Give up after this long; the command continues when it is repeated (default: ${DEFAULT-VALUE}).")
     private long waitMillis;
 
-    abstract void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException;
+    abstract void execute(Deployment deployment, Operator operator)
+            throws OperationException, IOException, InterruptedException;
 
     @Override
     final void execute() throws OperationException, IOException, InterruptedException {
@@ -50,7 +45,9 @@ abstract class DirectoryCommand extends ProvisionCommand {
             executeWithoutDirectory(operator);
             return;
         } else if (!EnsembleDirectory.existsAt(root)) {
-            throw new IllegalArgumentException(root + " has no readable ensemble.json: expected a directory that this user created with 'matriarch init'");
+            throw new IllegalArgumentException(
+                    root
+                            + " has no readable ensemble.json: expected a directory that this user created with 'matriarch init'");
         }
         try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
             execute(new Deployment(directory, operator), operator);
@@ -58,14 +55,17 @@ abstract class DirectoryCommand extends ProvisionCommand {
     }
 
     void executeWithoutDirectory(Operator operator) throws OperationException, IOException, InterruptedException {
-        throw new IllegalArgumentException("found no ensemble directory. Name it with --dir, or create it with 'matriarch init'.");
+        throw new IllegalArgumentException(
+                "found no ensemble directory. Name it with --dir, or create it with 'matriarch init'.");
     }
 
     private @Nullable Path defaultDirectory() {
         if (hasOption("--servers")) {
             return null;
         }
-        return Files.exists(DEFAULT_DIRECTORY) && !hasOption("--context") ? DEFAULT_DIRECTORY : directoryOf(selectedContext());
+        return Files.exists(DEFAULT_DIRECTORY) && !hasOption("--context")
+                ? DEFAULT_DIRECTORY
+                : directoryOf(selectedContext());
     }
 
     /** Returns the context that leads to the directory. */
@@ -77,12 +77,19 @@ abstract class DirectoryCommand extends ProvisionCommand {
             return null;
         }
         Path root = context.file().resolveSibling("..").normalize();
-        return EnsembleDirectory.existsAt(root) && root.resolve("admin").equals(context.file().normalize().getParent()) ? root : null;
+        return EnsembleDirectory.existsAt(root)
+                        && root.resolve("admin")
+                                .equals(context.file().normalize().getParent())
+                ? root
+                : null;
     }
 
     /** A command that cannot work without the directory, and therefore needs no connection options. */
     abstract static class Only extends DirectoryCommand {
-        @Option(names = "--context", paramLabel = "NAME|PATH", description = "The administrator's context in that directory, instead of --dir.")
+        @Option(
+                names = "--context",
+                paramLabel = "NAME|PATH",
+                description = "The administrator's context in that directory, instead of --dir.")
         private @Nullable String context;
 
         @Override

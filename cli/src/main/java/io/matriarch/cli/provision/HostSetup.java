@@ -1,8 +1,11 @@
 package io.matriarch.cli.provision;
 
+import io.matriarch.admin.member.Operator;
 import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.cli.provision.directory.Inventory.Transport;
 import io.matriarch.wire.text.ShellWords;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,24 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** Copies a host's directory to that host, and runs its {@code setup} script there. */
 final class HostSetup {
     /** The exit code of {@code setup} on a host without Matriarch. */
@@ -43,11 +28,17 @@ final class HostSetup {
     private static final int SSH_FAILED = 255;
 
     /** Has no single quote, so that every login shell parses it alike. */
-    private static final String UNPACK = "d=$(mktemp -d) || exit; trap \"rm -rf \\\"\\$d\\\"\" EXIT; trap exit HUP INT PIPE TERM;"
-            + " tar -xmof - -C \"$d\" && sh \"$d/setup\" ";
+    private static final String UNPACK =
+            "d=$(mktemp -d) || exit; trap \"rm -rf \\\"\\$d\\\"\" EXIT; trap exit HUP INT PIPE TERM;"
+                    + " tar -xmof - -C \"$d\" && sh \"$d/setup\" ";
 
     /** The arguments of {@code setup}. */
-    enum Action { INSTALL, START, CERTIFICATES, RETIRE }
+    enum Action {
+        INSTALL,
+        START,
+        CERTIFICATES,
+        RETIRE
+    }
 
     private final EnsembleDirectory directory;
     private final Operator operator;
@@ -79,13 +70,17 @@ final class HostSetup {
         if (exitCode == NOT_INSTALLED) {
             String packing = packing();
             if (packing == null) {
-                report(server, "Matriarch is not installed. Name the tarball or the Debian package with --package FILE");
+                report(
+                        server,
+                        "Matriarch is not installed. Name the tarball or the Debian package with --package FILE");
                 return false;
             }
             exitCode = execute(server, word, packing);
         }
         if (exitCode == SSH_FAILED) {
-            report(server, "cannot log in. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
+            report(
+                    server,
+                    "cannot log in. Use --ssh for another user or key, or --ssh none to copy the files yourself.");
         }
         return exitCode == 0;
     }
@@ -94,7 +89,8 @@ final class HostSetup {
     private @Nullable String packing() {
         String software = transport().software();
         if (software != null && Files.isReadable(Path.of(software))) {
-            return "cp " + ShellWords.quoted(software) + " \"$work\"/matriarch" + (software.endsWith(".deb") ? ".deb" : ".tar.gz");
+            return "cp " + ShellWords.quoted(software) + " \"$work\"/matriarch"
+                    + (software.endsWith(".deb") ? ".deb" : ".tar.gz");
         }
         Path home = software == null ? ownTarball() : null;
         if (home == null) {
@@ -103,14 +99,19 @@ final class HostSetup {
         // Leaves out this machine's configuration, data and class archives.
         List<String> words = new ArrayList<>(List.of("-C", home.toString()));
         Stream.of("bin", "lib/matriarch.jar", "libexec", "systemd", "docs", "monitoring", "licenses", "LICENSE")
-                .filter(name -> Files.exists(home.resolve(name))).forEach(name -> words.add("./" + name));
+                .filter(name -> Files.exists(home.resolve(name)))
+                .forEach(name -> words.add("./" + name));
         return "tar -czf \"$work\"/matriarch.tar.gz " + ShellWords.line(words);
     }
 
     /** Returns the unpacked tarball from which this command runs; null in a clone or the Debian package. */
     static @Nullable Path ownTarball() {
         try {
-            Path jar = Path.of(HostSetup.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            Path jar = Path.of(HostSetup.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
             Path home = jar.resolveSibling("..").normalize();
             return Files.exists(home.resolve("systemd/matriarch.service")) ? home : null;
         } catch (URISyntaxException e) {
@@ -119,11 +120,15 @@ final class HostSetup {
     }
 
     private int execute(Server server, String action, String packing) throws IOException, InterruptedException {
-        String shell = HostNames.isLoopback(server.host()) ? "sh -c" : transport().ssh() + " " + ShellWords.quoted(server.host());
+        String shell = HostNames.isLoopback(server.host())
+                ? "sh -c"
+                : transport().ssh() + " " + ShellWords.quoted(server.host());
         String script = "set -e; work=$(mktemp -d); trap 'rm -rf \"$work\"' EXIT; trap exit HUP INT TERM\n" + packing
                 + "\ntar -cf - -C " + ShellWords.quoted(directory.of(server).toAbsolutePath()) + " . -C \"$work\" . | "
                 + shell + " " + ShellWords.quoted("sh -c '" + UNPACK + action + " deployed'");
-        Process process = CallerEnvironment.restore(new ProcessBuilder("sh", "-c", script)).redirectErrorStream(true).start();
+        Process process = CallerEnvironment.restore(new ProcessBuilder("sh", "-c", script))
+                .redirectErrorStream(true)
+                .start();
         Thread relay = new Thread(() -> relay(server, process), "setup-output");
         relay.setDaemon(true);
         relay.start();

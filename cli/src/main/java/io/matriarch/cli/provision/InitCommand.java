@@ -15,31 +15,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
 import picocli.CommandLine.Parameters;
 
 /** {@code matriarch init}: writes the files of a new ensemble. */
-@Command(name = "init", mixinStandardHelpOptions = true, description = {"Write the configuration and certificates of a new ensemble.%n", "The command creates one directory for each host, and contexts for the administrator and the"
- + " backup. Every port requires a certificate. It contacts no host and overwrites no file. Loopback"
- + " addresses give an ensemble on this machine, with its data in DIR/local.%n", ProvisionCommand.EXIT_CODES}, footerHeading = "%nExamples:%n", footer = {"  matriarch init zk1.example.com zk2.example.com zk3.example.com","  matriarch init --set dataLogDir=/mnt/log 10.0.0.1 10.0.0.2 10.0.0.3","  matriarch init 127.0.0.1 127.0.0.2 127.0.0.3"})
+@Command(
+        name = "init",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Write the configuration and certificates of a new ensemble.%n",
+            "The command creates one directory for each host, and contexts for the administrator and the"
+                    + " backup. Every port requires a certificate. It contacts no host and overwrites no file. Loopback"
+                    + " addresses give an ensemble on this machine, with its data in DIR/local.%n",
+            ProvisionCommand.EXIT_CODES
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  matriarch init zk1.example.com zk2.example.com zk3.example.com",
+            "  matriarch init --set dataLogDir=/mnt/log 10.0.0.1 10.0.0.2 10.0.0.3",
+            "  matriarch init 127.0.0.1 127.0.0.2 127.0.0.3"
+        })
 public final class InitCommand extends ProvisionCommand {
-    @Parameters(paramLabel = "HOST", arity = "1..*", description = "The name or IP address by which servers and clients reach each host.")
+    @Parameters(
+            paramLabel = "HOST",
+            arity = "1..*",
+            description = "The name or IP address by which servers and clients reach each host.")
     private List<String> hosts = List.of();
 
     @Option(names = "--dir", paramLabel = "DIR", description = "The directory to create (default: ${DEFAULT-VALUE}).")
@@ -48,31 +47,61 @@ public final class InitCommand extends ProvisionCommand {
     @Option(names = "--plaintext", description = "Use no TLS. The administrator and the applications get passwords.")
     private boolean isPlaintext;
 
-    @Option(names = "--client-port", paramLabel = "PORT", description = "The port for clients (default: 2281, or 2181 with --plaintext).")
+    @Option(
+            names = "--client-port",
+            paramLabel = "PORT",
+            description = "The port for clients (default: 2281, or 2181 with --plaintext).")
     private @Nullable Integer clientPort;
 
-    @Option(names = "--quorum-port", paramLabel = "PORT", description = "The port for replication (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--quorum-port",
+            paramLabel = "PORT",
+            description = "The port for replication (default: ${DEFAULT-VALUE}).")
     private int quorumPort = 2888;
 
-    @Option(names = "--election-port", paramLabel = "PORT", description = "The port for elections (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--election-port",
+            paramLabel = "PORT",
+            description = "The port for elections (default: ${DEFAULT-VALUE}).")
     private int electionPort = 3888;
 
-    @Option(names = "--admin-port", paramLabel = "PORT", description = "The port for metrics and restores (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--admin-port",
+            paramLabel = "PORT",
+            description = "The port for metrics and restores (default: ${DEFAULT-VALUE}).")
     private int adminPort = 8080;
 
-    @Option(names = "--data-dir", paramLabel = "DIR", description = "The data directory on each host (default: /var/lib/matriarch).")
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "The data directory on each host (default: /var/lib/matriarch).")
     private @Nullable String dataDir;
 
-    @Option(names = "--prefix", paramLabel = "DIR", description = "Keep all files on each host in this directory, and use neither root nor systemd. {host} is replaced.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "DIR",
+            description =
+                    "Keep all files on each host in this directory, and use neither root nor systemd. {host} is replaced.")
     private @Nullable String prefix;
 
-    @Option(names = "--alt-name", paramLabel = "HOST", description = "Another name for every server's certificate, such as that of a load balancer. Can be repeated.")
+    @Option(
+            names = "--alt-name",
+            paramLabel = "HOST",
+            description =
+                    "Another name for every server's certificate, such as that of a load balancer. Can be repeated.")
     private List<String> altNames = List.of();
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for every zoo.cfg. {host} is replaced. Can be repeated.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A setting for every zoo.cfg. {host} is replaced. Can be repeated.")
     private List<String> settings = List.of();
 
-    @Option(names = "--valid-for", paramLabel = "TIME", converter = TimeSpan.class, defaultValue = "365d",
+    @Option(
+            names = "--valid-for",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            defaultValue = "365d",
             description = "The lifetime of certificates (default: ${DEFAULT-VALUE}). Authorities last ten years.")
     private long validMillis;
 
@@ -81,13 +110,23 @@ public final class InitCommand extends ProvisionCommand {
         List<String> names = hosts.stream().map(HostNames::parse).toList();
         boolean isLocal = names.stream().allMatch(HostNames::isLoopback);
         if (isLocal && Stream.of(prefix, dataDir).anyMatch(path -> path != null && !path.contains("{host}"))) {
-            throw new IllegalArgumentException("servers on one machine need separate directories: put {host} into --prefix and --data-dir");
+            throw new IllegalArgumentException(
+                    "servers on one machine need separate directories: put {host} into --prefix and --data-dir");
         }
-        Blueprint blueprint = new Blueprint(UUID.randomUUID().toString().substring(0, 8), !isPlaintext,
-                Objects.requireNonNullElse(clientPort, isPlaintext ? 2181 : 2281), quorumPort, electionPort, adminPort,
-                prefix == null && isLocal ? root.toAbsolutePath().normalize() + "/local/{host}" : prefix, dataDir,
-                altNames.stream().map(HostNames::parse).toList(), settings, validMillis);
-        EnsembleDirectory.create(root, Inventory.of(blueprint, names)).forEach(warning -> report("Warning: " + warning));
+        Blueprint blueprint = new Blueprint(
+                UUID.randomUUID().toString().substring(0, 8),
+                !isPlaintext,
+                Objects.requireNonNullElse(clientPort, isPlaintext ? 2181 : 2281),
+                quorumPort,
+                electionPort,
+                adminPort,
+                prefix == null && isLocal ? root.toAbsolutePath().normalize() + "/local/{host}" : prefix,
+                dataDir,
+                altNames.stream().map(HostNames::parse).toList(),
+                settings,
+                validMillis);
+        EnsembleDirectory.create(root, Inventory.of(blueprint, names))
+                .forEach(warning -> report("Warning: " + warning));
         if (names.size() < 3) {
             report("Warning: an ensemble needs three servers to survive the failure of one.");
         }
@@ -96,15 +135,16 @@ public final class InitCommand extends ProvisionCommand {
     }
 
     private void printSummary(Blueprint blueprint, int count) {
-        print("Created " + root + " for " + count + (count == 1 ? " server" : " servers") + (isPlaintext ? " without TLS" : " with mutual TLS")
-                + ". Keep it private, and keep a copy.\n");
+        print("Created " + root + " for " + count + (count == 1 ? " server" : " servers")
+                + (isPlaintext ? " without TLS" : " with mutual TLS") + ". Keep it private, and keep a copy.\n");
         print("  hosts/HOST  the files for each host, with a setup script");
         print("  admin       the administrator's context");
         print("  backup      the context for matriarch backup");
         if (!isPlaintext) {
             print("  authority   the CA keys, which never go to a host");
         }
-        print("\nOpen these TCP ports on each host" + (isPlaintext ? ", to nobody else, because they expose all data" : "") + ":\n");
+        print("\nOpen these TCP ports on each host"
+                + (isPlaintext ? ", to nobody else, because they expose all data" : "") + ":\n");
         print("  %-5d  to applications, the backup and this machine".formatted(blueprint.clientPort()));
         print("  %-5d  to the other servers, the backup and this machine".formatted(quorumPort));
         print("  %-5d  to the other servers".formatted(electionPort));
@@ -122,7 +162,8 @@ public final class InitCommand extends ProvisionCommand {
             print("\nFILE is Matriarch's tarball" + (isLocal || prefix != null ? "." : " or Debian package."));
         }
         if (!isLocal) {
-            print("\ndeploy logs in with ssh" + (prefix == null ? ", and needs root or sudo" : "") + ". To copy the directories yourself, add --ssh none.");
+            print("\ndeploy logs in with ssh" + (prefix == null ? ", and needs root or sudo" : "")
+                    + ". To copy the directories yourself, add --ssh none.");
         }
     }
 }

@@ -2,8 +2,12 @@ package io.matriarch.cli.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.admin.connection.FourLetterWord;
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.http.AdminClient;
+import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
+import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.cli.provision.directory.IssuedCertificate;
 import java.io.IOException;
 import java.net.URI;
@@ -13,24 +17,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
 
 /** Compares the certificates that servers and their clients use with those in the directory. */
 final class LoadedCertificates {
@@ -45,16 +31,19 @@ final class LoadedCertificates {
     }
 
     /** Returns null if every port of {@code server} uses exactly the current files, or else the reason. */
-    @Nullable String whyOutdated(Server server) {
+    @Nullable
+    String whyOutdated(Server server) {
         try {
             JsonNode ports = new JsonMapper()
-                    .readTree(FourLetterWord.send(network, directory.inventory().blueprint().clientAddress(server.host()), "peer"))
+                    .readTree(FourLetterWord.send(
+                            network, directory.inventory().blueprint().clientAddress(server.host()), "peer"))
                     .path("certificates");
             String own = issued.of(server).sha256();
             Set<String> servers = fingerprints(issued.serverAuthorities());
             Set<String> clients = fingerprints(issued.clientAuthorities());
             boolean isCurrent = ports.findValuesAsText("own").stream().allMatch(own::equals)
-                    && trusted(ports.path("client")).equals(clients) && trusted(ports.path("quorum")).equals(servers);
+                    && trusted(ports.path("client")).equals(clients)
+                    && trusted(ports.path("quorum")).equals(servers);
             return isCurrent ? null : server.host() + " has not loaded the current files";
         } catch (IOException e) {
             return server.host() + ": " + e.getMessage();
@@ -64,7 +53,8 @@ final class LoadedCertificates {
     /** Lists the clients of {@code server} whose certificate has been replaced, by subject and address. */
     SortedSet<String> outdatedClients(Server server) throws IOException {
         Set<String> current = fingerprints(issued.ofClients());
-        AdminClient admin = new AdminClient(URI.create(directory.inventory().blueprint().adminUrl(server.host())), network);
+        AdminClient admin =
+                new AdminClient(URI.create(directory.inventory().blueprint().adminUrl(server.host())), network);
         AdminClient.Reply reply;
         try {
             reply = admin.connections();

@@ -1,11 +1,18 @@
 package io.matriarch.cli.provision;
 
+import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.MemberPlan;
 import io.matriarch.admin.member.OperationException;
+import io.matriarch.admin.member.Operator;
 import io.matriarch.cli.contact.ConnectionOptions;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Server;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
@@ -19,24 +26,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** The common part of {@code member add}, {@code remove} and {@code replace}, with the directory of {@code init} or without. */
 abstract class MemberChangeCommand extends DirectoryCommand {
     private static final Pattern SERVER_LINE = Pattern.compile("(?:server\\.)?(\\d{1,18})=(.*)");
@@ -44,9 +33,8 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions("For an ensemble that init did not create.");
 
-@Mixin
- private TransportOptions transport = new TransportOptions();
-
+    @Mixin
+    private TransportOptions transport = new TransportOptions();
 
     /** Returns the host or the server line of the new member. */
     abstract @Nullable String joining();
@@ -54,7 +42,9 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     /** Returns the host or the ID of the old member. */
     abstract @Nullable String leaving();
 
-boolean staysObserver() { return false; }
+    boolean staysObserver() {
+        return false;
+    }
 
     @Override
     final @Nullable Context selectedContext() {
@@ -62,19 +52,24 @@ boolean staysObserver() { return false; }
     }
 
     @Override
-    final void execute(Deployment deployment, Operator operator) throws OperationException, IOException, InterruptedException {
+    final void execute(Deployment deployment, Operator operator)
+            throws OperationException, IOException, InterruptedException {
         EnsembleDirectory directory = deployment.directory();
         String joining = joining();
         String host = joining == null ? null : HostNames.parse(joining);
         transport.applyTo(directory);
         deployment.refresh();
-        MemberChange change = new MemberChange(operator, deployment.network(), directory.inventory().addresses());
+        MemberChange change = new MemberChange(
+                operator, deployment.network(), directory.inventory().addresses());
         Configuration current = change.current();
         directory.save(directory.inventory().with(current));
         String leaving = leaving();
-        Server old = leaving == null ? null : directory.inventory().find(leaving).orElseThrow(() -> unknown(leaving, current));
+        Server old = leaving == null
+                ? null
+                : directory.inventory().find(leaving).orElseThrow(() -> unknown(leaving, current));
         if (old != null && old.role() != Role.REMOVED && old.host().equals(host)) {
-            throw new IllegalArgumentException("a new machine with the same name needs no change of members. Run: " + command("deploy", directory.root()));
+            throw new IllegalArgumentException("a new machine with the same name needs no change of members. Run: "
+                    + command("deploy", directory.root()));
         }
         Server added = host == null ? null : install(deployment, host);
         if (added != null) {
@@ -83,39 +78,50 @@ boolean staysObserver() { return false; }
         // A replacement takes the old server's role. Once that server is gone, the replacement has it already.
         Server model = old != null && old.role() == Role.REMOVED ? added : old;
         boolean isVoter = !staysObserver() && (model == null || model.role() != Role.OBSERVER);
-        Configuration result = change.run(new MemberPlan(added == null ? null : directory.inventory().line(added, isVoter), old == null ? null : new ServerId(old.id())),
+        Configuration result = change.run(
+                new MemberPlan(
+                        added == null ? null : directory.inventory().line(added, isVoter),
+                        old == null ? null : new ServerId(old.id())),
                 () -> setUp(deployment, Objects.requireNonNull(added), HostSetup.Action.START));
         directory.save(directory.inventory().with(result));
         if (old != null) {
             retire(deployment, old);
         }
         printMembers(result);
-        print("The contexts in " + directory.root() + " list these servers. Copy them to the applications and the backup.");
+        print("The contexts in " + directory.root()
+                + " list these servers. Copy them to the applications and the backup.");
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */
-    private static Server install(Deployment deployment, String host) throws OperationException, IOException, InterruptedException {
+    private static Server install(Deployment deployment, String host)
+            throws OperationException, IOException, InterruptedException {
         deployment.directory().save(deployment.inventory().withHost(host));
         Server server = deployment.inventory().find(host).orElseThrow();
         setUp(deployment, server, HostSetup.Action.INSTALL);
         return server;
     }
 
-    private static void setUp(Deployment deployment, Server server, HostSetup.Action action) throws OperationException, IOException, InterruptedException {
+    private static void setUp(Deployment deployment, Server server, HostSetup.Action action)
+            throws OperationException, IOException, InterruptedException {
         if (!deployment.hosts().run(server, action)) {
-            throw new OperationException("the setup failed on " + server.host() + ". Correct the cause and run the command again, or give up with: "
-                    + command("member remove " + server.host(), deployment.directory().root()));
+            throw new OperationException("the setup failed on " + server.host()
+                    + ". Correct the cause and run the command again, or give up with: "
+                    + command(
+                            "member remove " + server.host(),
+                            deployment.directory().root()));
         }
     }
 
     private void retire(Deployment deployment, Server old) throws IOException, InterruptedException {
         EnsembleDirectory directory = deployment.directory();
         directory.save(directory.inventory().with(new Server(old.id(), old.host(), Role.REMOVED)));
-        boolean isHostReused = directory.inventory().find(old.host()).orElseThrow().id() != old.id();
+        boolean isHostReused =
+                directory.inventory().find(old.host()).orElseThrow().id() != old.id();
         if (isHostReused || !Files.exists(directory.of(old))) {
             return;
         } else if (!deployment.hosts().run(old, HostSetup.Action.RETIRE)) {
-            report("Warning: server " + old.id() + " is no longer a member, but was not stopped. If its host returns, run: "
+            report("Warning: server " + old.id()
+                    + " is no longer a member, but was not stopped. If its host returns, run: "
                     + command("member remove " + old.id(), directory.root()));
         } else if (!deployment.hosts().isManual()) {
             directory.delete(old);
@@ -129,11 +135,15 @@ boolean staysObserver() { return false; }
         }
         String joining = joining();
         Member added = joining == null ? null : parse(joining);
-        MemberChange change = new MemberChange(operator, new Network(null, Deployment.TIMEOUT_MILLIS, connection.client().access()), connection.addresses());
+        MemberChange change = new MemberChange(
+                operator,
+                new Network(null, Deployment.TIMEOUT_MILLIS, connection.client().access()),
+                connection.addresses());
         Configuration current = change.current();
         String leaving = leaving();
         if (leaving != null && !leaving.matches("\\d{1,18}")) {
-            throw new IllegalArgumentException("'" + leaving + "' is not a server ID. The members are " + list(current, member -> true));
+            throw new IllegalArgumentException(
+                    "'" + leaving + "' is not a server ID. The members are " + list(current, member -> true));
         }
         ServerId old = leaving == null ? null : new ServerId(Long.parseLong(leaving));
         if (added != null && added.sid().equals(old)) {
@@ -143,14 +153,19 @@ boolean staysObserver() { return false; }
         }
         printMembers(change.run(new MemberPlan(added, old), () -> askToStart(Objects.requireNonNull(added), current)));
         if (old != null) {
-            print(current.member(old) == null ? "Server " + old + " was not a member." : "Stop server " + old + ", and remove it from the clients' connect strings.");
+            print(
+                    current.member(old) == null
+                            ? "Server " + old + " was not a member."
+                            : "Stop server " + old + ", and remove it from the clients' connect strings.");
         }
     }
 
     private Member parse(String line) {
         Matcher parts = SERVER_LINE.matcher(line);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + line + "' is not a server line such as 'server.4=zk4:2888:3888'. A host alone needs the directory of init (--dir).");
+            throw new IllegalArgumentException(
+                    "'" + line
+                            + "' is not a server line such as 'server.4=zk4:2888:3888'. A host alone needs the directory of init (--dir).");
         }
         try {
             Member member = Member.parse(new ServerId(Long.parseLong(parts.group(1))), parts.group(2));
@@ -162,7 +177,10 @@ boolean staysObserver() { return false; }
 
     private void askToStart(Member added, Configuration current) {
         report("Unless it is running, start server " + added.sid() + " with these lines in its zoo.cfg:");
-        Stream.concat(current.members().values().stream().filter(member -> !member.sid().equals(added.sid())), Stream.of(MemberPlan.asObserver(added)))
+        Stream.concat(
+                        current.members().values().stream()
+                                .filter(member -> !member.sid().equals(added.sid())),
+                        Stream.of(MemberPlan.asObserver(added)))
                 .forEach(member -> report("  server." + member.sid() + "=" + member.text()));
     }
 
@@ -177,11 +195,14 @@ boolean staysObserver() { return false; }
     }
 
     private static IllegalArgumentException unknown(String name, Configuration current) {
-        return new IllegalArgumentException("'" + name + "' is not a member. The members are " + list(current, member -> true));
+        return new IllegalArgumentException(
+                "'" + name + "' is not a member. The members are " + list(current, member -> true));
     }
 
     private static String list(Configuration members, Predicate<Member> isListed) {
-        return members.members().values().stream().filter(isListed)
-                .map(member -> member.sid() + " (" + member.addresses().get(0).host() + ")").collect(Collectors.joining(", "));
+        return members.members().values().stream()
+                .filter(isListed)
+                .map(member -> member.sid() + " (" + member.addresses().get(0).host() + ")")
+                .collect(Collectors.joining(", "));
     }
 }

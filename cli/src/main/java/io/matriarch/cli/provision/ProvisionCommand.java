@@ -12,28 +12,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
-
 /** The output and the exit codes of the commands in this package. Progress goes to standard error, and results to standard output. */
 abstract class ProvisionCommand implements Callable<Integer> {
     static final Path DEFAULT_DIRECTORY = Path.of("ensemble");
-    static final String EXIT_CODES = "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.%n";
+    static final String EXIT_CODES =
+            "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.%n";
 
     @Spec
     private CommandSpec spec;
@@ -83,7 +66,10 @@ abstract class ProvisionCommand implements Callable<Integer> {
         @Override
         public final Integer call() {
             spec.commandLine().usage(spec.commandLine().getErr());
-            throw new ParameterException(spec.commandLine(), "a command is missing: " + String.join(", ", spec.subcommands().keySet()));
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "a command is missing: "
+                            + String.join(", ", spec.subcommands().keySet()));
         }
     }
 }

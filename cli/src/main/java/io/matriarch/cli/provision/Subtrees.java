@@ -9,24 +9,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
-
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
-import io.matriarch.cli.provision.directory.Inventory.Server;
-import io.matriarch.cli.provision.directory.Inventory.Transport;
-import io.matriarch.cli.provision.directory.Certificates;
-import io.matriarch.admin.member.Operator;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.TimeLimit;
-import io.matriarch.admin.connection.FourLetterWord;
-import io.matriarch.cli.contact.Context;
-import io.matriarch.cli.terminal.Table;
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
-import picocli.CommandLine.Parameters;
 
 /** Sets the ACLs of the root and of the applications' subtrees. */
 final class Subtrees {
@@ -43,7 +27,13 @@ final class Subtrees {
         for (String path : List.of("/zookeeper/quota", "/zookeeper", "/")) {
             Stat stat = client.exists(path, false);
             if (stat != null && stat.getAversion() == 0) {
-                client.setACL(path, shared(isTls || !path.equals("/") ? ZooDefs.Perms.READ : ZooDefs.Perms.ALL & ~ZooDefs.Perms.ADMIN), 0);
+                client.setACL(
+                        path,
+                        shared(
+                                isTls || !path.equals("/")
+                                        ? ZooDefs.Perms.READ
+                                        : ZooDefs.Perms.ALL & ~ZooDefs.Perms.ADMIN),
+                        0);
             }
         }
     }
@@ -57,9 +47,12 @@ final class Subtrees {
         }
         if (client.exists(path, false) == null) {
             client.create(path, new byte[0], Arrays.asList(new ACL(ZooDefs.Perms.ALL, owner)), CreateMode.PERSISTENT);
-        } else if (client.getACL(path, new Stat()).stream().noneMatch(entry -> entry.getId().equals(owner))) {
-            throw new OperationException(path + " exists, and belongs to another user. Choose another --path, or hand it over in the"
-                    + " administrator's shell first: setAcl -R " + ShellWords.quoted(path) + " " + owner.getScheme() + ":" + owner.getId() + ":cdrwa");
+        } else if (client.getACL(path, new Stat()).stream()
+                .noneMatch(entry -> entry.getId().equals(owner))) {
+            throw new OperationException(
+                    path + " exists, and belongs to another user. Choose another --path, or hand it over in the"
+                            + " administrator's shell first: setAcl -R " + ShellWords.quoted(path) + " "
+                            + owner.getScheme() + ":" + owner.getId() + ":cdrwa");
         }
     }
 

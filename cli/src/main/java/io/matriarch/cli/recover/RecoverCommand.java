@@ -109,7 +109,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 // A context also lists the lost servers, so only --servers names survivors.
                 servers.connection().ownConnectString() == null ? List.of() : servers.named(),
                 servers.network(null),
- servers.suggestions(),
+                servers.suggestions(),
                 seenEpoch,
                 isForced,
                 skipsWait,

@@ -68,7 +68,11 @@ public final class RestoreCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         InterruptNotice notice = new InterruptNotice("matriarch restore", err);
         RestoreOutput output = new RestorePrinter(
-                spec.commandLine().getOut(), new ProgressLine(err, AnsiStyle.isTerminal()), notice, options.isVerbose, options.suggestions());
+                spec.commandLine().getOut(),
+                new ProgressLine(err, AnsiStyle.isTerminal()),
+                notice,
+                options.isVerbose,
+                options.suggestions());
         String problem;
         try (notice) {
             if (options.endsWait) {

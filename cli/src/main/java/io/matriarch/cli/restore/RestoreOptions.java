@@ -1,8 +1,8 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.archive.Moment;
 import io.matriarch.backup.restore.RestoreSettings;
 import io.matriarch.backup.restore.RestoreTarget;
@@ -197,7 +197,9 @@ final class RestoreOptions {
             require(given.hasMatchedOption("--from"), "Missing required option: '--from=DIR'");
             require((at == null) != (before == null), "give either --at or --before");
         }
-        require(dataDir == null ? connection.hasServers() : connection.ownConnectString() == null, "give either --servers or --data-dir");
+        require(
+                dataDir == null ? connection.hasServers() : connection.ownConnectString() == null,
+                "give either --servers or --data-dir");
         require(path == null || dataDir == null, "--path needs --servers; --data-dir restores the whole database");
         require(
                 path != null || (to == null && !overwrites && !deletesExtra),
@@ -336,7 +338,7 @@ final class RestoreOptions {
                     addresses,
                     new Network(null, (int) timeoutMillis, connection.client().access()),
                     adminUrls.isEmpty() ? connection.adminUrls() : adminUrls,
- suggestions());
+                    suggestions());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.restore;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.report.Progress;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.restore.RestoreOutput;
 import io.matriarch.cli.terminal.InterruptNotice;
 import java.io.PrintWriter;
@@ -15,10 +15,11 @@ final class RestorePrinter implements RestoreOutput {
     private final Progress progress;
     private final InterruptNotice notice;
     private final boolean listsAll;
- private final SuggestedCommands commands;
+    private final SuggestedCommands commands;
 
-    RestorePrinter(PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll, SuggestedCommands commands) {
- this.commands = commands;
+    RestorePrinter(
+            PrintWriter out, Progress progress, InterruptNotice notice, boolean listsAll, SuggestedCommands commands) {
+        this.commands = commands;
         this.notice = notice;
         this.out = out;
         this.progress = progress;

@@ -1,24 +1,24 @@
 package io.matriarch.cli.shell;
 
 import io.matriarch.cli.contact.AclOption;
-
 import io.matriarch.wire.Permission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
 
 /** Parses and formats ACLs as {@code scheme:id:perms[,…]}. */
 final class AclText {
-private AclText() {}
+    private AclText() {}
 
-static List<ACL> parse(String text) throws ShellException {
-try { return AclOption.parse(text); } catch (IllegalArgumentException e) { throw ShellException.usage(String.valueOf(e.getMessage())); }
-}
+    static List<ACL> parse(String text) throws ShellException {
+        try {
+            return AclOption.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw ShellException.usage(String.valueOf(e.getMessage()));
+        }
+    }
 
     /** Formats each entry on two lines, like zkCli. */
     static String text(List<ACL> acl) {

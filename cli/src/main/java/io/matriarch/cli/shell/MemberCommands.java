@@ -1,24 +1,23 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.wire.ServerId;
-
-import io.matriarch.wire.MalformedException;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.ArrayList;
 import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.ServerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +152,8 @@ final class MemberCommands {
             Stat stat = new Stat();
             byte[] agreed;
             try {
-                agreed = shell.zooKeeper().reconfigure(joining, leaving, whole == null ? null : whole.members(), from(), stat);
+                agreed = shell.zooKeeper()
+                        .reconfigure(joining, leaving, whole == null ? null : whole.members(), from(), stat);
             } catch (KeeperException.BadArgumentsException e) {
                 List<Member> added = added();
                 if (added.stream().allMatch(member -> member.client() != null)) {
@@ -184,7 +184,8 @@ final class MemberCommands {
                 try {
                     added.add(Member.parse(idOf(halves[0]), halves[halves.length - 1].strip()));
                 } catch (MalformedException | NumberFormatException e) {
-                    throw badArguments("'" + line + "' is invalid; expected server.ID=HOST:PORT:PORT[:ROLE][;CLIENT_PORT]");
+                    throw badArguments(
+                            "'" + line + "' is invalid; expected server.ID=HOST:PORT:PORT[:ROLE][;CLIENT_PORT]");
                 }
             }
             return added;
@@ -193,7 +194,8 @@ final class MemberCommands {
         /** Compat: servers accept a line without a client port only as part of a whole membership (CLIENT-15). */
         private byte[] addWithoutClientPort(Shell shell, List<Member> added, Stat stat)
                 throws ShellException, KeeperException, InterruptedException {
-            Configuration current = Configuration.parse(new String(shell.zooKeeper().getConfig(false, stat), StandardCharsets.UTF_8));
+            Configuration current =
+                    Configuration.parse(new String(shell.zooKeeper().getConfig(false, stat), StandardCharsets.UTF_8));
             if (current.groups() != null) {
                 throw badArguments("the ensemble has groups, so give all members with -members or -file");
             }
@@ -203,7 +205,8 @@ final class MemberCommands {
             for (Member member : added) {
                 Member before = next.put(member.sid(), member);
                 if (member.client() == null && (!isPortOptional || (before != null && before.client() != null))) {
-                    throw badArguments("the line of server " + member.sid() + " needs a client port, as in HOST:2888:3888;2181");
+                    throw badArguments(
+                            "the line of server " + member.sid() + " needs a client port, as in HOST:2888:3888;2181");
                 }
             }
             String lines = next.values().stream()
@@ -214,11 +217,16 @@ final class MemberCommands {
         }
 
         private static List<String> items(@Nullable String list) {
-            return list == null ? List.of() : Stream.of(list.split(",", -1)).filter(item -> !item.isBlank()).toList();
+            return list == null
+                    ? List.of()
+                    : Stream.of(list.split(",", -1))
+                            .filter(item -> !item.isBlank())
+                            .toList();
         }
 
         private static ServerId idOf(String key) {
-            return new ServerId(Long.parseLong(key.substring(key.lastIndexOf('.') + 1).strip()));
+            return new ServerId(
+                    Long.parseLong(key.substring(key.lastIndexOf('.') + 1).strip()));
         }
 
         private static ShellException badArguments(String reason) {

@@ -1,20 +1,18 @@
 package io.matriarch.cli.shell;
 
-import org.apache.zookeeper.client.ConnectStringParser;
-import java.net.InetSocketAddress;
-import java.util.List;
-import io.matriarch.admin.connection.TlsMismatchException;
-import io.matriarch.admin.connection.SessionProbe;
-import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.admin.connection.SessionProbe;
+import io.matriarch.admin.connection.TimeLimit;
+import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.AuthFailedException;
 import org.apache.zookeeper.KeeperException.SessionClosedRequireAuthException;
@@ -22,6 +20,7 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeper.States;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 
 /** The shell's current ZooKeeper session. {@link #connect} replaces it with a new one. */
@@ -124,7 +123,8 @@ final class Session implements AutoCloseable {
                     : "Check --servers host:port[,…], and that the servers are running and have a quorum";
             throw ShellException.failed(
                     "CANNOT_CONNECT",
-                    "Cannot open a session with " + hosts + ":\n  " + String.join("\n  ", probe.findings()) + "\n" + advice + ".");
+                    "Cannot open a session with " + hosts + ":\n  " + String.join("\n  ", probe.findings()) + "\n"
+                            + advice + ".");
         }
         requireLogin(opening);
     }

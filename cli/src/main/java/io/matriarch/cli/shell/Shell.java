@@ -1,11 +1,8 @@
 package io.matriarch.cli.shell;
 
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.ZooDefs;
+import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
-import org.jspecify.annotations.Nullable;
-import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.cli.option.ParserSettings;
 import io.matriarch.cli.shell.Verbs.Entry;
 import java.util.ArrayList;
@@ -14,6 +11,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.OptionSpec;
@@ -68,7 +68,9 @@ final class Shell {
 
     /** Opens a new session, unless that would send the credentials of the default context to another ensemble. */
     void connect(String servers) throws ShellException, InterruptedException {
-        if (connection != null && !servers.equals(session.servers()) && !connection.client().appliesTo(servers)) {
+        if (connection != null
+                && !servers.equals(session.servers())
+                && !connection.client().appliesTo(servers)) {
             throw ShellException.usage("connect: the default context does not list " + servers
                     + "; start the shell with --servers, with --context none or with another context");
         }
@@ -143,7 +145,12 @@ final class Shell {
 
     /** Prints the error, prefixed with {@code where}, and returns its status. */
     int failed(ShellException e, String where) {
-        screen.failed(e.kind(), where + (connection == null ? e.text() : connection.suggestions().complete(e.text())));
+        screen.failed(
+                e.kind(),
+                where
+                        + (connection == null
+                                ? e.text()
+                                : connection.suggestions().complete(e.text())));
         return e.isUsage() ? USAGE : FAILED;
     }
 

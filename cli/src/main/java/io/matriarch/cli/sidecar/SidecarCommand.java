@@ -1,9 +1,8 @@
 package io.matriarch.cli.sidecar;
 
-import io.matriarch.cli.contact.AclOption;
-
 import io.matriarch.admin.connection.TlsMismatchException;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.cli.contact.AclOption;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.metrics.MetricsEndpoint;
 import io.matriarch.cli.metrics.MetricsOption;
@@ -84,8 +83,8 @@ public final class SidecarCommand implements Callable<Integer> {
     @Mixin
     private MetricsOption metrics = new MetricsOption();
 
-@Mixin
-private AclOption acl = new AclOption();
+    @Mixin
+    private AclOption acl = new AclOption();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -135,7 +134,8 @@ private AclOption acl = new AclOption();
                     .access()
                     .apply(ElectionSession.builder(connection.connectStringOr(DEFAULT_SERVERS)))
                     .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                    .acl(acl.entries(connection.context())).rejoinAfterDataLoss(mayRejoin)
+                    .acl(acl.entries(connection.context()))
+                    .rejoinAfterDataLoss(mayRejoin)
                     .onWarning(this::say)
                     // A closed stream can no longer report that its znode may not be deleted, which blocks the
                     // election.

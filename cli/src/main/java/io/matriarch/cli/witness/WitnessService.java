@@ -1,7 +1,5 @@
 package io.matriarch.cli.witness;
 
-import java.net.InetSocketAddress;
-
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
 import io.matriarch.candidate.LastWill;
@@ -9,6 +7,7 @@ import io.matriarch.candidate.internal.will.SessionCloser;
 import io.matriarch.cli.contact.SocketFile;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -50,7 +49,12 @@ final class WitnessService implements AutoCloseable {
         this.path = path;
         this.socket = socket;
         this.words = words;
-        this.closer = new SessionCloser(threads, access.login(), servers.stream().map(server -> InetSocketAddress.createUnresolved(server.host(), server.port())).toList());
+        this.closer = new SessionCloser(
+                threads,
+                access.login(),
+                servers.stream()
+                        .map(server -> InetSocketAddress.createUnresolved(server.host(), server.port()))
+                        .toList());
     }
 
     /** Like {@link #start(Path, ClientAccess, List, Consumer)}, for servers that require neither TLS nor authentication. */

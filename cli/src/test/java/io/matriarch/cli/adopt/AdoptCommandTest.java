@@ -2,8 +2,8 @@ package io.matriarch.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.terminal.ShellLines;
 import io.matriarch.backup.archive.ApacheDirectory;
+import io.matriarch.cli.terminal.ShellLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,6 @@ package io.matriarch.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.wire.Id;
-import io.matriarch.wire.Acl;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
@@ -25,7 +23,9 @@ import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.SnapshotExport;
 import io.matriarch.storage.StoredFile;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;

@@ -1,10 +1,10 @@
 package io.matriarch.cli.contact;
 
-import io.matriarch.server.config.QuorumSasl;
-import io.matriarch.harness.tls.TestIdentity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.server.config.QuorumSasl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,14 +49,16 @@ class ContextTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "''                           | a:1,b:1 | 1 | --context prod",
-        "--servers B:1/app            | B:1/app | 1 | --servers B:1 --context prod",
-        "--servers a:2                | a:2     | 0 | --servers a:2",
-        "--servers a:1,c:1            | a:1,c:1 | 0 | --servers a:1,c:1",
-        "--servers c:1 --context prod | c:1     | 1 | --servers c:1 --context prod",
-        "--servers a:1 --context none | a:1     | 0 | --servers a:1 --context none"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''                           | a:1,b:1 | 1 | --context prod",
+                "--servers B:1/app            | B:1/app | 1 | --servers B:1 --context prod",
+                "--servers a:2                | a:2     | 0 | --servers a:2",
+                "--servers a:1,c:1            | a:1,c:1 | 0 | --servers a:1,c:1",
+                "--servers c:1 --context prod | c:1     | 1 | --servers c:1 --context prod",
+                "--servers a:1 --context none | a:1     | 0 | --servers a:1 --context none"
+            })
     void theDefaultAppliesOnlyToItsOwnServers(String line, String servers, int credentials, String printed) {
         ConnectionOptions options = parse(line.isEmpty() ? new String[0] : line.split(" ", -1));
         assertThat(options.connectString()).isEqualTo(servers);
@@ -98,27 +100,33 @@ class ContextTest {
         assertThat(parse().suggestions().options()).isEqualTo("--servers d:1 --context dev");
         Path other = Files.writeString(directory.resolve("my $1"), "ann:x");
         ConnectionOptions options = parse("--context", "prod", "--auth", "digest:" + other);
-        assertThat(options.client().access().credentials()).extracting(one -> one.secret().asUtf8()).containsExactly("ann:x");
+        assertThat(options.client().access().credentials())
+                .extracting(one -> one.secret().asUtf8())
+                .containsExactly("ann:x");
         assertThat(options.suggestions().complete("see (matriarch explain)"))
                 .isEqualTo("see (matriarch explain --context prod --auth 'digest:" + other + "')");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "matriarch.server=a:1                      | did you mean matriarch.servers",
-        "servers=a:1                               | did you mean matriarch.servers",
-        "zookeeper.ssl.keystore.location=k         | did you mean zookeeper.ssl.keyStore.location",
-        "zookeeper.sslQuorum=true                  | did you mean sslQuorum",
-        "zookeeper.client.secure=yes               | true or false",
-        "matriarch.servers=a:1 b:1                 | expected HOST:PORT",
-        "matriarch.adminUrls=https://u:hunter2@a:1 | without credentials",
-        "matriarch.auth=digest:ops:hunter2         | digest:FILE",
-        "ssl.quorum.keyStore.location=gone.pem     | gone.pem does not exist",
-        "java.security.auth.login.config=gone      | gone does not exist"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "matriarch.server=a:1                      | did you mean matriarch.servers",
+                "servers=a:1                               | did you mean matriarch.servers",
+                "zookeeper.ssl.keystore.location=k         | did you mean zookeeper.ssl.keyStore.location",
+                "zookeeper.sslQuorum=true                  | did you mean sslQuorum",
+                "zookeeper.client.secure=yes               | true or false",
+                "matriarch.servers=a:1 b:1                 | expected HOST:PORT",
+                "matriarch.adminUrls=https://u:hunter2@a:1 | without credentials",
+                "matriarch.auth=digest:ops:hunter2         | digest:FILE",
+                "ssl.quorum.keyStore.location=gone.pem     | gone.pem does not exist",
+                "java.security.auth.login.config=gone      | gone does not exist"
+            })
     void aMistakeIsNamed(String line, String advice) throws IOException {
         write(line, "zookeeper.ssl.keyStore.password=hunter2");
-        assertThat(run(2, "show")).contains(Context.FILE_NAME, line.split("=", 2)[0], advice).doesNotContain("hunter2");
+        assertThat(run(2, "show"))
+                .contains(Context.FILE_NAME, line.split("=", 2)[0], advice)
+                .doesNotContain("hunter2");
     }
 
     @Test
@@ -154,10 +162,12 @@ class ContextTest {
 
     @Test
     void quorumSaslNeedsOnlyTheLearnersSection() throws IOException {
-        Files.writeString(directory.resolve("quorum.conf"),
+        Files.writeString(
+                directory.resolve("quorum.conf"),
                 "QuorumLearner { org.apache.zookeeper.server.auth.DigestLoginModule required username=\"zk\" password=\"x\"; };");
         write("matriarch.quorum.jaas=quorum.conf");
-        assertThat(Context.read(directory).observer().sasl().map(QuorumSasl::initiator)).contains(new QuorumSasl.Password("zk", "x"));
+        assertThat(Context.read(directory).observer().sasl().map(QuorumSasl::initiator))
+                .contains(new QuorumSasl.Password("zk", "x"));
     }
 
     private void write(String... lines) throws IOException {
@@ -171,7 +181,10 @@ class ContextTest {
     private String run(int exitCode, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        int actual = new CommandLine(new ContextCommand(environment)).setOut(writer).setErr(writer).execute(arguments);
+        int actual = new CommandLine(new ContextCommand(environment))
+                .setOut(writer)
+                .setErr(writer)
+                .execute(arguments);
         assertThat(actual).as(output.toString()).isEqualTo(exitCode);
         return output.toString();
     }

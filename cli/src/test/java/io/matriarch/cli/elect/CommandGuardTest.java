@@ -1,12 +1,11 @@
 package io.matriarch.cli.elect;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.candidate.LastWill;
+import io.matriarch.candidate.internal.client.ClientLogin;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
@@ -29,8 +28,8 @@ class CommandGuardTest {
 
         public static void main(String[] args) throws Exception {
             // No JVM can be started with this class path.
-System.setProperty("java.class.path", "x".repeat(200_000));
-CommandGuard guard = new CommandGuard(ClientLogin.plain(), System.out::println);
+            System.setProperty("java.class.path", "x".repeat(200_000));
+            CommandGuard guard = new CommandGuard(ClientLogin.plain(), System.out::println);
             List<InetSocketAddress> servers = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatIOException()

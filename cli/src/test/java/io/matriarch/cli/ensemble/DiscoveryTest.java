@@ -118,8 +118,9 @@ class DiscoveryTest {
                             run("status", "--servers", all),
                             run("safe-to-stop", "2", "--servers", all),
                             run("rolling-restart", "--servers", all)))
-                    .allSatisfy(
-                            text -> assertThat(text).contains("not respond").doesNotContain("with --servers", "to --servers", "queried"));
+                    .allSatisfy(text -> assertThat(text)
+                            .contains("not respond")
+                            .doesNotContain("with --servers", "to --servers", "queried"));
         }
     }
 

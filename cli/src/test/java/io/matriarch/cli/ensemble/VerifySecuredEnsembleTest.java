@@ -146,17 +146,23 @@ class VerifySecuredEnsembleTest {
     @ParameterizedTest
     @CsvSource({"matriarch.quorum.jaas, Own", "java.security.auth.login.config, Added"})
     void aContext_addsItsJaasFileToThatOfTheJvm(String key, String section) throws IOException {
-        Files.writeString(directory.resolve(section), section + " { DigestLoginModule required username=\"zk\" password=\"secret\"; };");
-        List<String> lines = new ArrayList<>(settings.lines().filter(line -> line.matches("(ssl|quorum).*")).toList());
+        Files.writeString(
+                directory.resolve(section),
+                section + " { DigestLoginModule required username=\"zk\" password=\"secret\"; };");
+        List<String> lines = new ArrayList<>(
+                settings.lines().filter(line -> line.matches("(ssl|quorum).*")).toList());
         lines.add("matriarch.servers=" + settings.substring(settings.lastIndexOf(';') + 1));
         lines.add("quorum.auth.learner.saslLoginContext=" + section);
         lines.add(key + "=" + section);
         try {
             int exit = new CommandLine(new VerifyCommand())
                     .setOut(new PrintWriter(out, true))
-                    .execute("--context", Files.write(directory.resolve("context"), lines).toString());
+                    .execute(
+                            "--context",
+                            Files.write(directory.resolve("context"), lines).toString());
             assertThat(exit).as(out.toString()).isZero();
-            assertThat(Configuration.getConfiguration().getAppConfigurationEntry("QuorumLearner")).isNotNull();
+            assertThat(Configuration.getConfiguration().getAppConfigurationEntry("QuorumLearner"))
+                    .isNotNull();
         } finally {
             Configuration.setConfiguration(null);
         }

@@ -1,5 +1,8 @@
 package io.matriarch.cli.provision;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.junit.VerifyTier;
 import java.io.ByteArrayInputStream;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.provision.directory.Certificates;
-import java.security.cert.Certificate;
 @VerifyTier
 class InitCommandTest {
     @TempDir
@@ -35,17 +36,24 @@ class InitCommandTest {
 
     private final StringWriter output = new StringWriter();
 
-    private Path root() { return parent.resolve("ensemble"); }
+    private Path root() {
+        return parent.resolve("ensemble");
+    }
 
     private int init(String arguments) {
-        return new CommandLine(new InitCommand()).setOut(new PrintWriter(output)).setErr(new PrintWriter(output))
-                .execute(Stream.concat(Stream.of("--dir", root().toString()), Stream.of(arguments.split(" "))).toArray(String[]::new));
+        return new CommandLine(new InitCommand())
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute(Stream.concat(Stream.of("--dir", root().toString()), Stream.of(arguments.split(" ")))
+                        .toArray(String[]::new));
     }
 
     private Map<String, String> files() throws IOException {
         Map<String, String> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(root())) {
-            for (Path file : files.filter(Files::isRegularFile).filter(file -> !file.endsWith(".lock")).toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith(".lock"))
+                    .toList()) {
                 contents.put(root().relativize(file).toString(), Files.readString(file));
             }
         }
@@ -57,7 +65,8 @@ class InitCommandTest {
         assertThat(init("zk1.example.com 10.0.0.2 [fd00::3]")).isZero();
         Map<String, String> before = files();
         for (String name : before.keySet()) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root().resolve(name)))).endsWith("------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root().resolve(name))))
+                    .endsWith("------");
         }
         assertThat(before.get("hosts/10.0.0.2/zoo.cfg")).contains("server.3=[fd00::3]:2888:3888");
 
@@ -67,9 +76,24 @@ class InitCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"a b A|twice", "a:2181|a:2181", "ops@a|ops@a", "../a|../a", "a,b|a,b", "0.0.0.0|0.0.0.0", "a localhost|loopback",
-        "a --admin-port 2888|must differ", "a --client-port 70000|70000", "a --data-dir data|absolute", "a --set tickTime=often|often",
-        "a --set server.2=b:1:2|server.2", "a --set audit.enabel=true|audit.enable", "127.0.0.1 --prefix /x|separate"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a b A|twice",
+                "a:2181|a:2181",
+                "ops@a|ops@a",
+                "../a|../a",
+                "a,b|a,b",
+                "0.0.0.0|0.0.0.0",
+                "a localhost|loopback",
+                "a --admin-port 2888|must differ",
+                "a --client-port 70000|70000",
+                "a --data-dir data|absolute",
+                "a --set tickTime=often|often",
+                "a --set server.2=b:1:2|server.2",
+                "a --set audit.enabel=true|audit.enable",
+                "127.0.0.1 --prefix /x|separate"
+            })
     void invalidInput_createsNothing(String arguments, String fact) {
         assertThat(init(arguments)).isEqualTo(2);
         assertThat(output.toString().replaceFirst("(?s)Usage:.*", "")).contains(fact);
@@ -82,9 +106,14 @@ class InitCommandTest {
         assertThat(output.toString()).doesNotContain("Warning");
         Files.writeString(root().resolve("hosts/a/zoo.cfg"), "maxClientCnxns=7\n", StandardOpenOption.APPEND);
         try (EnsembleDirectory directory = EnsembleDirectory.open(root())) {
-            directory.save(directory.inventory().with(io.matriarch.core.quorum.Configuration.parse("server.1=a:2888:3888")).withHost("b"));
+            directory.save(directory
+                    .inventory()
+                    .with(io.matriarch.core.quorum.Configuration.parse("server.1=a:2888:3888"))
+                    .withHost("b"));
         }
-        assertThat(files().get("hosts/a/zoo.cfg")).contains("maxClientCnxns=7", "tickTime=500").doesNotContain("tickTime=2000", "server.2");
+        assertThat(files().get("hosts/a/zoo.cfg"))
+                .contains("maxClientCnxns=7", "tickTime=500")
+                .doesNotContain("tickTime=2000", "server.2");
         assertThat(files().get("hosts/b/zoo.cfg")).contains("server.4=b:2888:3888:observer");
         assertThat(files()).doesNotContainKeys("hosts/a/initialize", "hosts/b/initialize");
     }
@@ -105,16 +134,24 @@ class InitCommandTest {
                 Map<String, String> server = stages.get(one);
                 Map<String, String> peer = stages.get(other);
                 if (Math.abs(one - other) <= 1 || (other == 0 && one <= 2) || (other == 2 && one >= 2)) {
-                    assertThat(List.of(trusts(peer.get("hosts/b/ca.pem"), server.get("hosts/a/server.pem")),
-                            trusts(peer.get("backup/ca.pem"), server.get("hosts/a/server.pem")),
-                            trusts(server.get("hosts/a/ca.pem"), peer.get("backup/quorum.pem")),
-                            trusts(server.get("hosts/a/client-ca.pem"), peer.get("admin/client.pem")))).as("stages %d and %d", one, other).containsOnly(true);
+                    assertThat(List.of(
+                                    trusts(peer.get("hosts/b/ca.pem"), server.get("hosts/a/server.pem")),
+                                    trusts(peer.get("backup/ca.pem"), server.get("hosts/a/server.pem")),
+                                    trusts(server.get("hosts/a/ca.pem"), peer.get("backup/quorum.pem")),
+                                    trusts(server.get("hosts/a/client-ca.pem"), peer.get("admin/client.pem"))))
+                            .as("stages %d and %d", one, other)
+                            .containsOnly(true);
                 }
-                assertThat(trusts(server.get("hosts/a/ca.pem"), peer.get("admin/client.pem"))).isFalse();
+                assertThat(trusts(server.get("hosts/a/ca.pem"), peer.get("admin/client.pem")))
+                        .isFalse();
             }
         }
-        assertThat(trusts(stages.get(4).get("hosts/a/client-ca.pem"), stages.get(0).get("admin/client.pem"))).isFalse();
-        assertThat(trusts(stages.get(4).get("hosts/a/ca.pem"), stages.get(0).get("hosts/b/server.pem"))).isFalse();
+        assertThat(trusts(
+                        stages.get(4).get("hosts/a/client-ca.pem"),
+                        stages.get(0).get("admin/client.pem")))
+                .isFalse();
+        assertThat(trusts(stages.get(4).get("hosts/a/ca.pem"), stages.get(0).get("hosts/b/server.pem")))
+                .isFalse();
     }
 
     private static boolean trusts(String trustStore, String keyStore) throws GeneralSecurityException {
@@ -130,7 +167,8 @@ class InitCommandTest {
     }
 
     private static Collection<? extends Certificate> certificates(String pem) throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(
-                pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(StandardCharsets.US_ASCII)));
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(
+                        pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(StandardCharsets.US_ASCII)));
     }
 }

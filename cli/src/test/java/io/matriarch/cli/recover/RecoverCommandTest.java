@@ -1,10 +1,10 @@
 package io.matriarch.cli.recover;
 
-import io.matriarch.admin.report.SuggestedCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.backup.archive.Archive;
 import io.matriarch.backup.archive.LimitedVolume;
 import io.matriarch.backup.recover.QuorumRecovery;
@@ -86,7 +86,16 @@ class RecoverCommandTest {
 
     private static void recoverOn(LimitedVolume volume, Path zooCfg, StringWriter warnings) throws Exception {
         RecoverySettings settings = new RecoverySettings(
-                zooCfg, ServerConfig.load(zooCfg), List.of(), List.of(), new Network(null, 1000), SuggestedCommands.BARE, 0, false, true, true);
+                zooCfg,
+                ServerConfig.load(zooCfg),
+                List.of(),
+                List.of(),
+                new Network(null, 1000),
+                SuggestedCommands.BARE,
+                0,
+                false,
+                true,
+                true);
         PrintWriter err = new PrintWriter(warnings);
         try (InterruptNotice notice = new InterruptNotice("test", err)) {
             new QuorumRecovery(settings, volume, new RecoveryPrinter(new PrintWriter(new StringWriter()), err, notice))

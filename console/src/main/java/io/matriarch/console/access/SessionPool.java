@@ -1,7 +1,5 @@
 package io.matriarch.console.access;
 
-import io.matriarch.server.admin.PageServer;
-
 import io.matriarch.admin.batch.BatchClient;
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.ClientAccess;
@@ -10,6 +8,7 @@ import io.matriarch.admin.connection.FourLetterWord;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.connection.SaslLogin;
 import io.matriarch.console.request.ApiException;
+import io.matriarch.server.admin.PageServer;
 import io.matriarch.wire.text.Hex;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -45,7 +44,7 @@ public final class SessionPool implements AutoCloseable {
     private final ClientAccess access;
     private final ZKClientConfig userSettings;
     private final boolean hasIdentity;
-private final @Nullable PageServer host;
+    private final @Nullable PageServer host;
     private final Map<List<Credentials>, Session> sessions = new HashMap<>();
     private final Set<Session> unshared = new HashSet<>();
     private volatile Runnable releaseIdle = () -> {};
@@ -58,8 +57,12 @@ private final @Nullable PageServer host;
      * @param users the client settings for all other sessions; null to derive them from {@code access}
      * @param host the server that hosts the console; null for a standalone console
      */
-    public SessionPool(Supplier<List<Address>> servers, ClientAccess access, @Nullable ZKClientConfig users, @Nullable PageServer host) {
-this.host = host;
+    public SessionPool(
+            Supplier<List<Address>> servers,
+            ClientAccess access,
+            @Nullable ZKClientConfig users,
+            @Nullable PageServer host) {
+        this.host = host;
         this.servers = servers;
         this.access = access;
         ZKClientConfig base = users == null ? access.settings() : users;
@@ -93,7 +96,9 @@ this.host = host;
         /** Gives a disconnected client the members that were discovered since. Updating a connected client could disconnect it. */
         private void updateServers() {
             String current = connectString();
-            if (host == null && !current.equals(connectString) && !client.getState().isConnected()) {
+            if (host == null
+                    && !current.equals(connectString)
+                    && !client.getState().isConnected()) {
                 try {
                     client.updateServerList(current);
                     connectString = current;
@@ -221,12 +226,17 @@ this.host = host;
         return servers.get().stream().map(Address::toString).collect(Collectors.joining(","));
     }
 
-    private static PageServer.Proof proof(Credentials credentials) { return new PageServer.Proof(credentials.scheme(), credentials.secret().asUtf8()); }
+    private static PageServer.Proof proof(Credentials credentials) {
+        return new PageServer.Proof(credentials.scheme(), credentials.secret().asUtf8());
+    }
 
-private Session open(List<Credentials> caller) throws ApiException {
-        List<Credentials> secrets = caller.stream().filter(one -> proof(one).verified() == null).toList();
-ClientAccess identity = caller.equals(OWN) ? access : new ClientAccess(userSettings, secrets);
-PageServer.SessionRoute route = host == null ? null : host.route(caller.stream().map(SessionPool::proof).toList());
+    private Session open(List<Credentials> caller) throws ApiException {
+        List<Credentials> secrets =
+                caller.stream().filter(one -> proof(one).verified() == null).toList();
+        ClientAccess identity = caller.equals(OWN) ? access : new ClientAccess(userSettings, secrets);
+        PageServer.SessionRoute route = host == null
+                ? null
+                : host.route(caller.stream().map(SessionPool::proof).toList());
         String obstacle = identity.loginObstacle();
         if (obstacle != null) {
             // Not 401: no credentials that the caller enters can help.
@@ -235,15 +245,20 @@ PageServer.SessionRoute route = host == null ? null : host.route(caller.stream()
         CountDownLatch connected = new CountDownLatch(1);
         String connectString = connectString();
         try {
-            Watcher watcher =
-                    event -> {
-                        if (event.getState() == Watcher.Event.KeeperState.SyncConnected
-                                || event.getState() == Watcher.Event.KeeperState.ConnectedReadOnly) {
-                            connected.countDown();
-                        }
-                    };
-BatchClient client = route == null ? BatchClient.open(connectString, SESSION_MILLIS, watcher, true, identity.settings())
-: new BatchClient(route.address().toString(), SESSION_MILLIS, watcher, route.password().toByteArray(), identity.settings());
+            Watcher watcher = event -> {
+                if (event.getState() == Watcher.Event.KeeperState.SyncConnected
+                        || event.getState() == Watcher.Event.KeeperState.ConnectedReadOnly) {
+                    connected.countDown();
+                }
+            };
+            BatchClient client = route == null
+                    ? BatchClient.open(connectString, SESSION_MILLIS, watcher, true, identity.settings())
+                    : new BatchClient(
+                            route.address().toString(),
+                            SESSION_MILLIS,
+                            watcher,
+                            route.password().toByteArray(),
+                            identity.settings());
             identity.authenticate(client);
             return new Session(client, connectString, connected);
         } catch (IOException | IllegalArgumentException e) {

@@ -1,12 +1,10 @@
 package io.matriarch.console.access;
 
-import java.util.Arrays;
-
-import io.matriarch.keys.internal.KeyStoreLoader;
 import io.matriarch.admin.connection.ClientAccess;
+import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +36,9 @@ final class UserSettings {
     /** A copy of a key store, another path to it, or the other file of its pair has the same identity. */
     private static boolean isSame(String own, String other) {
         try {
-            return own.equals(other) || Arrays.equals(KeyStoreLoader.read(Path.of(own), false), KeyStoreLoader.read(Path.of(other), false));
+            return own.equals(other)
+                    || Arrays.equals(
+                            KeyStoreLoader.read(Path.of(own), false), KeyStoreLoader.read(Path.of(other), false));
         } catch (IOException notFiles) {
             return false;
         }

@@ -1,7 +1,5 @@
 package io.matriarch.console.ensemble;
 
-import java.util.stream.Collectors;
-import io.matriarch.admin.report.SuggestedCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,6 +11,7 @@ import io.matriarch.admin.discovery.EnsembleDiscovery;
 import io.matriarch.admin.journal.ElectionHistory;
 import io.matriarch.admin.load.EnsembleLoad;
 import io.matriarch.admin.load.LoadQuery;
+import io.matriarch.admin.report.SuggestedCommands;
 import io.matriarch.admin.status.EnsembleOverview;
 import io.matriarch.console.access.VisiblePaths;
 import io.matriarch.console.request.ApiException;
@@ -23,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Polls the servers for their status and election journals, on demand and at most about once per second. */
@@ -168,7 +168,8 @@ public final class EnsembleMonitor {
         ObjectNode root = now.json(past.tookMicros());
         root.put("name", name);
         // The given servers may have failed since, so the commands also name the discovered ones.
-        SuggestedCommands shown = commands.servers() == null && !commands.access().isEmpty()
+        SuggestedCommands shown = commands.servers() == null
+                        && !commands.access().isEmpty()
                 ? commands
                 : commands.withServers(addresses.stream().map(Address::toString).collect(Collectors.joining(",")));
         if (!commands.access().isEmpty()) {

@@ -1,7 +1,5 @@
 package io.matriarch.console.znode;
 
-import java.util.Objects;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -21,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.zookeeper.CreateMode;
@@ -206,18 +205,22 @@ public final class Writes {
     }
 
     /** Adds the path of the failed operation, which the client's exception lacks. */
-private static List<OpResult> execute(ZooKeeper client, List<Op> ops) throws KeeperException, InterruptedException {
-try { return client.multi(ops); }
-catch (KeeperException e) {
-List<OpResult> results = Objects.requireNonNullElse(e.getResults(), List.of());
-for (int i = 0; i < results.size(); i++) {
-if (results.get(i) instanceof OpResult.ErrorResult error && error.getErr() == e.code().intValue()) { throw KeeperException.create(e.code(), ops.get(i).getPath()); }
-}
-throw e;
-}
-}
+    private static List<OpResult> execute(ZooKeeper client, List<Op> ops) throws KeeperException, InterruptedException {
+        try {
+            return client.multi(ops);
+        } catch (KeeperException e) {
+            List<OpResult> results = Objects.requireNonNullElse(e.getResults(), List.of());
+            for (int i = 0; i < results.size(); i++) {
+                if (results.get(i) instanceof OpResult.ErrorResult error
+                        && error.getErr() == e.code().intValue()) {
+                    throw KeeperException.create(e.code(), ops.get(i).getPath());
+                }
+            }
+            throw e;
+        }
+    }
 
-private static Op op(JsonNode one) throws ApiException {
+    private static Op op(JsonNode one) throws ApiException {
         String path = one.path("path").asText();
         RequestParameters.requirePath(path);
         boolean isCreation = one.path("op").asText().equals("create");

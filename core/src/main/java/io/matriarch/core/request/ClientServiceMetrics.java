@@ -1,10 +1,9 @@
 package io.matriarch.core.request;
 
-import io.matriarch.wire.Id;
-
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.watch.WatchTable;
+import io.matriarch.wire.Id;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,9 +28,9 @@ public abstract class ClientServiceMetrics {
     protected abstract long sessionOf(LinkId link);
 
     /** Returns the identities of the session's connection, or an empty list if it is not connected to this server. */
-public abstract List<Id> identitiesOf(long sessionId);
+    public abstract List<Id> identitiesOf(long sessionId);
 
-/** Returns the current metrics. */
+    /** Returns the current metrics. */
     public abstract ClientStats stats();
 
     /** Returns the current metrics with one entry per connection. */

@@ -95,6 +95,4 @@ public final class CertificateChains {
     public static Instant expiryOf(X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
-
-    
 }

@@ -1,14 +1,11 @@
 package io.matriarch.keys.internal;
 
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.KeyStore;
@@ -18,58 +15,77 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Loads keys and certificates from JKS, PKCS #12 and PEM files into an in-memory key store. */
 public final class KeyStoreLoader {
     public static final String PEM = "PEM";
 
-private static final int JKS_MAGIC = 0xFEEDFEED;
+    private static final int JKS_MAGIC = 0xFEEDFEED;
 
-private KeyStoreLoader() {}
+    private KeyStoreLoader() {}
 
-/** Returns JKS, PKCS12, PEM or BCFKS, as the extension or else the content indicates; null if neither does. */
-public static @Nullable String typeOf(Path file) {
-String name = file.toString().toLowerCase(Locale.ROOT);
-return switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
-case ".jks" -> "JKS";
-case ".p12", ".pfx" -> "PKCS12";
-case ".pem" -> PEM;
-case ".bcfks" -> "BCFKS";
-default -> typeOfContent(file);
-};
-}
+    /** Returns JKS, PKCS12, PEM or BCFKS, as the extension or else the content indicates; null if neither does. */
+    public static @Nullable String typeOf(Path file) {
+        String name = file.toString().toLowerCase(Locale.ROOT);
+        return switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
+            case ".jks" -> "JKS";
+            case ".p12", ".pfx" -> "PKCS12";
+            case ".pem" -> PEM;
+            case ".bcfks" -> "BCFKS";
+            default -> typeOfContent(file);
+        };
+    }
 
-private static @Nullable String typeOfContent(Path file) {
-byte[] content;
-try { content = Files.readAllBytes(file); } catch (IOException e) {
-return null; // loading the file reports the cause
-}
-PemFile pem = PemFile.parse(content);
-if (!pem.blocks().isEmpty() || pem.damage() != null) { return PEM; }
-else if (content.length < Integer.BYTES) { return null; }
-else if (ByteBuffer.wrap(content).getInt() == JKS_MAGIC) { return "JKS"; }
-return content[0] == Der.SEQUENCE ? "PKCS12" : null;
-}
+    private static @Nullable String typeOfContent(Path file) {
+        byte[] content;
+        try {
+            content = Files.readAllBytes(file);
+        } catch (IOException e) {
+            return null; // loading the file reports the cause
+        }
+        PemFile pem = PemFile.parse(content);
+        if (!pem.blocks().isEmpty() || pem.damage() != null) {
+            return PEM;
+        } else if (content.length < Integer.BYTES) {
+            return null;
+        } else if (ByteBuffer.wrap(content).getInt() == JKS_MAGIC) {
+            return "JKS";
+        }
+        return content[0] == Der.SEQUENCE ? "PKCS12" : null;
+    }
 
-/**
- * Reads the content of a store. A PEM key store with only a key is completed by the {@code .crt} file of the same name, and one with
- * only certificates by the {@code .key} file. The result is the same for both files of a pair.
- */
-public static byte[] read(Path file, boolean isTrustStore) throws IOException {
-byte[] content = Files.readAllBytes(file);
-if (isTrustStore) { return content; }
-PemFile pem = PemFile.parse(content);
-boolean hasKey = !pem.keys().isEmpty();
-String stem = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
-Path sibling = file.resolveSibling(stem + (hasKey ? ".crt" : ".key"));
-if (hasKey == pem.hasCertificate() || pem.damage() != null || !Files.isRegularFile(sibling)) { return content; }
-if (!Files.isReadable(sibling)) { throw new IOException("permission denied for " + sibling); }
-byte[] rest = Files.readAllBytes(sibling);
-return ByteBuffer.allocate(content.length + rest.length).put(hasKey ? content : rest).put(hasKey ? rest : content).array();
-}
+    /**
+     * Reads the content of a store. A PEM key store with only a key is completed by the {@code .crt} file of the same name, and one with
+     * only certificates by the {@code .key} file. The result is the same for both files of a pair.
+     */
+    public static byte[] read(Path file, boolean isTrustStore) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        if (isTrustStore) {
+            return content;
+        }
+        PemFile pem = PemFile.parse(content);
+        boolean hasKey = !pem.keys().isEmpty();
+        String stem = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
+        Path sibling = file.resolveSibling(stem + (hasKey ? ".crt" : ".key"));
+        if (hasKey == pem.hasCertificate() || pem.damage() != null || !Files.isRegularFile(sibling)) {
+            return content;
+        }
+        if (!Files.isReadable(sibling)) {
+            throw new IOException("permission denied for " + sibling);
+        }
+        byte[] rest = Files.readAllBytes(sibling);
+        return ByteBuffer.allocate(content.length + rest.length)
+                .put(hasKey ? content : rest)
+                .put(hasKey ? rest : content)
+                .array();
+    }
 
-/** Describes the first PEM block that {@link #parse} skips, or returns null if there is none. */
-public static @Nullable String damageIn(byte[] pem) { return PemFile.parse(pem).damage(); }
+    /** Describes the first PEM block that {@link #parse} skips, or returns null if there is none. */
+    public static @Nullable String damageIn(byte[] pem) {
+        return PemFile.parse(pem).damage();
+    }
 
     /**
      * Loads the content of a file.

@@ -45,7 +45,7 @@ record PemFile(List<Block> blocks, @Nullable String damage) {
 
     static PemFile parse(byte[] content) {
         // PEM is ASCII, so dropping the zero bytes also decodes UTF-16.
-String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
+        String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
         List<Block> blocks = new ArrayList<>();
         String damage = null;
         Matcher begin = BEGIN.matcher(text);
@@ -93,5 +93,7 @@ String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "")
                 .toList();
     }
 
-boolean hasCertificate() { return blocks.stream().anyMatch(block -> CERTIFICATES.contains(block.label())); }
+    boolean hasCertificate() {
+        return blocks.stream().anyMatch(block -> CERTIFICATES.contains(block.label()));
+    }
 }

@@ -31,7 +31,8 @@ final class AdminCaller {
     /** The end of every error message for a request that the policy denies. */
     static final String REMEDY = "Send 'Authorization: digest USER:PASSWORD' for the super user"
             + " (DigestAuthenticationProvider.superDigest) or for a user to whom the ACL of / grants all permissions by name,"
-+ " or present such a user's client certificate over HTTPS. SASL does not identify a caller on this port." + " admin.enforceClientAccess=false disables this check.";
+            + " or present such a user's client certificate over HTTPS. SASL does not identify a caller on this port."
+            + " admin.enforceClientAccess=false disables this check.";
 
     private static final String IP = "ip";
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?(::|(0:){7})1]?");
@@ -59,7 +60,8 @@ final class AdminCaller {
         String forwarded = config.admin().isForwardedTrusted() ? request.header("X-Forwarded-For") : null;
         boolean isPeerLocal = request.remote().getAddress().isLoopbackAddress();
         if (forwarded == null) {
-            return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal).with(request.identities());
+            return new AdminCaller(config, request.remote().getAddress().getHostAddress(), isPeerLocal)
+                    .with(request.identities());
         }
         String address = forwarded.split(",", 2)[0].strip();
         return new AdminCaller(config, address, isPeerLocal && isLoopback(address));
@@ -73,11 +75,16 @@ final class AdminCaller {
     }
 
     /** Adds verified identities. */
-AdminCaller with(List<Id> verified) { identities.addAll(verified); return this; }
+    AdminCaller with(List<Id> verified) {
+        identities.addAll(verified);
+        return this;
+    }
 
-boolean isAnonymous() { return identities.isEmpty(); }
+    boolean isAnonymous() {
+        return identities.isEmpty();
+    }
 
-/** Adds the {@code ip} identity, which every client has. */
+    /** Adds the {@code ip} identity, which every client has. */
     AdminCaller withAddress() {
         authenticate(IP, null);
         return this;

@@ -1,9 +1,5 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.tls.CallerCertificates;
-import io.matriarch.wire.Id;
-import java.util.List;
-
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
@@ -14,6 +10,9 @@ import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.metrics.MetricsCollector;
+import io.matriarch.server.tls.CallerCertificates;
+import io.matriarch.wire.Id;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,20 +53,20 @@ public final class AdminPort implements HttpHandler {
     private final StopAnnouncement stop = new StopAnnouncement(System::nanoTime);
     private final DatabaseCommands databaseCommands;
     private final ConsolePage console;
-private final @Nullable CallerCertificates certificates;
+    private final @Nullable CallerCertificates certificates;
     private CompletableFuture<Boolean> lastListing = CompletableFuture.completedFuture(true);
     private volatile @Nullable AskedServer server;
 
     /** Creates the handler. Until a server is attached, probes report that it is starting. */
     public AdminPort(AdminSettings settings) {
         this(settings, null);
-}
+    }
 
-/** Creates a handler that identifies callers with {@code certificates}, unless that is null. */
-@Internal
-public AdminPort(AdminSettings settings, @Nullable CallerCertificates certificates) {
-this.certificates = certificates;
-this.settings = settings;
+    /** Creates a handler that identifies callers with {@code certificates}, unless that is null. */
+    @Internal
+    public AdminPort(AdminSettings settings, @Nullable CallerCertificates certificates) {
+        this.certificates = certificates;
+        this.settings = settings;
         this.databaseCommands = new DatabaseCommands(settings);
         this.console = new ConsolePage(settings);
     }
@@ -92,21 +91,25 @@ this.settings = settings;
             case "/leader" -> health.leading(running);
             case "/stopping" -> stop.answer(request, running);
             case "/metrics" -> MetricsCollector.scrape(running == null ? null : running.measured());
-            default -> identities(request).thenCompose(identities -> {
-request.identify(identities);
-return ConsolePage.isAt(request.path()) ? console.answer(request, running) : command(request, running);
-});
-};
-}
+            default ->
+                identities(request).thenCompose(identities -> {
+                    request.identify(identities);
+                    return ConsolePage.isAt(request.path())
+                            ? console.answer(request, running)
+                            : command(request, running);
+                });
+        };
+    }
 
-/** A browser also presents its certificate for requests that another website makes. The console has its own check for those. */
-private CompletableFuture<List<Id>> identities(HttpRequest request) {
-String site = request.header("Sec-Fetch-Site");
-boolean isForeign = request.header("Origin") != null || "cross-site".equals(site) || "same-site".equals(site);
-boolean isOfProxy = settings.isForwardedTrusted() && request.header("X-Forwarded-For") != null;
-return certificates == null || isOfProxy || (isForeign && !ConsolePage.isAt(request.path())) ? CompletableFuture.completedFuture(List.of())
-: certificates.identities(request.certificates(), request.remote(), BlockingWork.THREADS);
-}
+    /** A browser also presents its certificate for requests that another website makes. The console has its own check for those. */
+    private CompletableFuture<List<Id>> identities(HttpRequest request) {
+        String site = request.header("Sec-Fetch-Site");
+        boolean isForeign = request.header("Origin") != null || "cross-site".equals(site) || "same-site".equals(site);
+        boolean isOfProxy = settings.isForwardedTrusted() && request.header("X-Forwarded-For") != null;
+        return certificates == null || isOfProxy || (isForeign && !ConsolePage.isAt(request.path()))
+                ? CompletableFuture.completedFuture(List.of())
+                : certificates.identities(request.certificates(), request.remote(), BlockingWork.THREADS);
+    }
 
     private CompletableFuture<HttpAnswer> command(HttpRequest request, @Nullable AskedServer running) {
         String url = settings.commandUrl();
@@ -174,7 +177,8 @@ return certificates == null || isOfProxy || (isForeign && !ConsolePage.isAt(requ
             // The ACLs are not known yet.
             return Optional.of(json(200, Command.notServing(name)));
         }
-        int status = request.header("Authorization") == null && request.identities().isEmpty() ? 401 : 403;
+        int status =
+                request.header("Authorization") == null && request.identities().isEmpty() ? 401 : 403;
         return Optional.ofNullable(guard.whyNot(
                         AdminCaller.asClient(now.config(), request),
                         now.inspection().tree()))

@@ -1,12 +1,11 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.client.ConsoleTickets;
-
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.StoredZnodes;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
+import io.matriarch.server.client.ConsoleTickets;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
@@ -152,18 +151,26 @@ public interface AskedServer extends MonitoredServer {
         }
 
         /** Returns the bound TLS-only client port, or -1 if there is none. */
-@Internal
-default int secureClientPort() { return -1; }
+        @Internal
+        default int secureClientPort() {
+            return -1;
+        }
 
-/** Opens a loopback port for sessions with {@code tickets}, and returns its number. */
-@Internal
-default CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) { return CompletableFuture.failedFuture(new UnsupportedOperationException("this server has no port for the console")); }
+        /** Opens a loopback port for sessions with {@code tickets}, and returns its number. */
+        @Internal
+        default CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) {
+            return CompletableFuture.failedFuture(
+                    new UnsupportedOperationException("this server has no port for the console"));
+        }
 
-/** Runs a four-letter word without a connection. */
-@Internal
-default CompletableFuture<String> answerWord(String word) { return CompletableFuture.failedFuture(new UnsupportedOperationException("this server has no four-letter words")); }
+        /** Runs a four-letter word without a connection. */
+        @Internal
+        default CompletableFuture<String> answerWord(String word) {
+            return CompletableFuture.failedFuture(
+                    new UnsupportedOperationException("this server has no four-letter words"));
+        }
 
-/** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
+        /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
         void endSession(long sessionId);
 
         long traceMask();

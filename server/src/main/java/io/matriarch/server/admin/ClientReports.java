@@ -1,8 +1,5 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.link.PeerCertificate;
-import java.security.cert.X509Certificate;
-
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.WatchList;
@@ -12,6 +9,8 @@ import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.EphemeralList;
 import io.matriarch.server.internal.inspection.MonitoredServer;
 import io.matriarch.server.internal.inspection.ReportLimit;
+import io.matriarch.server.link.PeerCertificate;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +28,8 @@ final class ClientReports {
         BRIEF,
         WITHOUT_SESSION_ID,
         FULL,
-/** For administrators: the client port reveals no identity of another client. */
-WITH_CERTIFICATE
+        /** For administrators: the client port reveals no identity of another client. */
+        WITH_CERTIFICATE
     }
 
     private ClientReports() {}
@@ -190,11 +189,11 @@ WITH_CERTIFICATE
             fields.put("avg_latency", (long) core.avgLatencyMillis());
             fields.put("max_latency", (long) core.maxLatencyMillis());
         }
-X509Certificate certificate = line.certificate();
-if (detail == ConnectionDetail.WITH_CERTIFICATE && certificate != null) {
-fields.put("certificate_subject", PeerCertificate.identity(certificate));
-fields.put("certificate_sha256", PeerCertificate.fingerprint(certificate));
-}
+        X509Certificate certificate = line.certificate();
+        if (detail == ConnectionDetail.WITH_CERTIFICATE && certificate != null) {
+            fields.put("certificate_subject", PeerCertificate.identity(certificate));
+            fields.put("certificate_sha256", PeerCertificate.fingerprint(certificate));
+        }
         return fields;
     }
 }

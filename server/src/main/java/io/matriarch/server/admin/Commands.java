@@ -127,8 +127,10 @@ final class Commands {
         boolean showsIds = caller.whyNotAdmitted() == null
                 || caller.isExempt(now.inspection().tree(), "cons");
         List<ConnectionStatus> all = now.clientConnections();
-        if (caller.isExempt(now.inspection().tree())) { return () -> ClientReports.connections(all, ConnectionDetail.WITH_CERTIFICATE); }
-return () ->
+        if (caller.isExempt(now.inspection().tree())) {
+            return () -> ClientReports.connections(all, ConnectionDetail.WITH_CERTIFICATE);
+        }
+        return () ->
                 ClientReports.connections(all, showsIds ? ConnectionDetail.FULL : ConnectionDetail.WITHOUT_SESSION_ID);
     }
 

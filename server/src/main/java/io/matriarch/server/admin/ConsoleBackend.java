@@ -1,11 +1,8 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.client.ConsoleTickets;
-import io.matriarch.wire.Id;
-import java.util.Objects;
-
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.client.ConsoleTickets;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
@@ -15,6 +12,7 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
@@ -27,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +37,8 @@ final class ConsoleBackend implements PageServer {
 
     private final AskedServer server;
     private final HostPort clients;
-private final ConsoleTickets tickets;
-private final int privatePort;
+    private final ConsoleTickets tickets;
+    private final int privatePort;
     private final ChangeHistory history;
 
     /**
@@ -49,8 +48,8 @@ private final int privatePort;
      * @param privatePort the loopback port that accepts {@code tickets}; unused without TLS for clients
      */
     ConsoleBackend(AskedServer server, HostPort clients, ConsoleTickets tickets, int privatePort) {
-this.tickets = tickets;
-this.privatePort = privatePort;
+        this.tickets = tickets;
+        this.privatePort = privatePort;
         ServerConfig config = server.config();
         this.server = server;
         this.clients = clients;
@@ -66,23 +65,31 @@ this.privatePort = privatePort;
     }
 
     @Override
-public boolean isTlsOnly() { return server.config().clientAddress().isEmpty(); }
+    public boolean isTlsOnly() {
+        return server.config().clientAddress().isEmpty();
+    }
 
-@Override
-public @Nullable SessionRoute route(List<Proof> caller) {
-List<Id> identities = new ArrayList<>(verified(caller));
-if (identities.isEmpty() && !isTlsOnly()) { return null; }
-identities.add(new Id("ip", ownAddress()));
-return new SessionRoute(new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities));
-}
+    @Override
+    public @Nullable SessionRoute route(List<Proof> caller) {
+        List<Id> identities = new ArrayList<>(verified(caller));
+        if (identities.isEmpty() && !isTlsOnly()) {
+            return null;
+        }
+        identities.add(new Id("ip", ownAddress()));
+        return new SessionRoute(new HostPort(ConsolePage.LOOPBACK, privatePort), tickets.issue(identities));
+    }
 
-private static List<Id> verified(List<Proof> proofs) { return proofs.stream().map(Proof::verified).filter(Objects::nonNull).toList(); }
+    private static List<Id> verified(List<Proof> proofs) {
+        return proofs.stream().map(Proof::verified).filter(Objects::nonNull).toList();
+    }
 
-@Override
-@SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
-public CompletableFuture<String> answerWord(String word) { return Command.ask(server, now -> now.answerWord(word)).thenCompose(response -> response); }
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
+    public CompletableFuture<String> answerWord(String word) {
+        return Command.ask(server, now -> now.answerWord(word)).thenCompose(response -> response);
+    }
 
-@Override
+    @Override
     public int maxRequestBytes() {
         return server.config().juteMaxBuffer();
     }
@@ -189,7 +196,9 @@ public CompletableFuture<String> answerWord(String word) { return Command.ask(se
 
     /** Returns the caller with the identities of its console session, which connects from this machine. */
     private AdminCaller asSession(List<Proof> proofs) {
-        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true).withAddress().with(verified(proofs));
+        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true)
+                .withAddress()
+                .with(verified(proofs));
         proofs.forEach(proof -> caller.authenticate(proof.scheme(), proof.secret()));
         return caller;
     }

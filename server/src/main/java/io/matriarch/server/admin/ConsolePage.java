@@ -1,8 +1,7 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.server.client.ConsoleTickets;
-
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.client.ConsoleTickets;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
@@ -29,7 +28,7 @@ final class ConsolePage {
 
     private final AdminSettings settings;
     private volatile AdminPage.@Nullable Open page;
-private @Nullable CompletableFuture<ConsoleBackend> backend;
+    private @Nullable CompletableFuture<ConsoleBackend> backend;
 
     ConsolePage(AdminSettings settings) {
         this.settings = settings;
@@ -52,17 +51,21 @@ private @Nullable CompletableFuture<ConsoleBackend> backend;
             return forbidden(
                     "the console accepts plaintext requests only from localhost; set console.passwordPath or use TLS");
         } else if (!settings.enforcesClientAccess()) {
-return forward(request, server);
-}
-QuorumTls tls = settings.tls();
-// Where every client needs a certificate, that of a server or a backup is no substitute.
-boolean hasCertificate = !request.identities().isEmpty() || (tls != null && tls.clientAuth() == QuorumTls.ClientAuth.NEED && server.config().clientAddress().isPresent());
-if (!hasPassword && !hasCertificate && !caller.canConnect()) {
-return forbidden("the client ports do not accept anonymous clients from this address, so neither does the console; set"
-+ " console.passwordPath, or use HTTPS with admin.needClientAuth=true and a client's certificate");
-} else if (caller.isLocal()) {
-return forward(request, server);
-}
+            return forward(request, server);
+        }
+        QuorumTls tls = settings.tls();
+        // Where every client needs a certificate, that of a server or a backup is no substitute.
+        boolean hasCertificate = !request.identities().isEmpty()
+                || (tls != null
+                        && tls.clientAuth() == QuorumTls.ClientAuth.NEED
+                        && server.config().clientAddress().isPresent());
+        if (!hasPassword && !hasCertificate && !caller.canConnect()) {
+            return forbidden(
+                    "the client ports do not accept anonymous clients from this address, so neither does the console; set"
+                            + " console.passwordPath, or use HTTPS with admin.needClientAuth=true and a client's certificate");
+        } else if (caller.isLocal()) {
+            return forward(request, server);
+        }
         return CompletableFuture.supplyAsync(() -> sessionAddresses(server.config()), BlockingWork.THREADS)
                 .thenCompose(addresses -> Command.ask(server, now -> whyNotRemote(caller, addresses, now)))
                 .thenCompose(reason -> reason.isPresent() ? forbidden(reason.get()) : forward(request, server));
@@ -95,7 +98,7 @@ return forward(request, server);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
-private CompletableFuture<HttpAnswer> forward(HttpRequest request, AskedServer server) {
+    private CompletableFuture<HttpAnswer> forward(HttpRequest request, AskedServer server) {
         if (request.path().equals(PATH)) {
             return done(HttpAnswer.text(308, "").with("Location", PATH + "/"));
         }
@@ -103,28 +106,39 @@ private CompletableFuture<HttpAnswer> forward(HttpRequest request, AskedServer s
         if (open != null) {
             return open.answer(request);
         }
-        return backend(server).handle((ready, failure) -> failure == null ? begin(ready).answer(request)
-: done(HttpAnswer.text(503, "the console cannot start: " + Objects.requireNonNullElse(failure.getCause(), failure).getMessage() + "\n")))
-.thenCompose(answer -> answer);
-}
+        return backend(server)
+                .handle((ready, failure) -> failure == null
+                        ? begin(ready).answer(request)
+                        : done(HttpAnswer.text(
+                                503,
+                                "the console cannot start: "
+                                        + Objects.requireNonNullElse(failure.getCause(), failure)
+                                                .getMessage() + "\n")))
+                .thenCompose(answer -> answer);
+    }
 
-@SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
-private synchronized CompletableFuture<ConsoleBackend> backend(AskedServer server) {
-if (backend == null || backend.isCompletedExceptionally()) {
-ConsoleTickets tickets = new ConsoleTickets();
-backend = Command.ask(server, now -> connect(server, now, tickets)).thenCompose(connected -> connected);
-}
-return backend;
-}
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
+    private synchronized CompletableFuture<ConsoleBackend> backend(AskedServer server) {
+        if (backend == null || backend.isCompletedExceptionally()) {
+            ConsoleTickets tickets = new ConsoleTickets();
+            backend = Command.ask(server, now -> connect(server, now, tickets)).thenCompose(connected -> connected);
+        }
+        return backend;
+    }
 
-private static CompletableFuture<ConsoleBackend> connect(AskedServer server, AskedServer.Now now, ConsoleTickets tickets) {
-HostPort plain = now.clientAddress();
-int port = plain == null ? now.secureClientPort() : plain.port();
-if (port < 0) { return CompletableFuture.failedFuture(new IllegalStateException("no client port is open yet; retry later")); }
-HostPort here = plain == null || plain.host().equals("0.0.0.0") ? new HostPort(LOOPBACK, port) : plain;
-return (now.config().clientTls().isPresent() ? now.openConsolePort(tickets) : CompletableFuture.completedFuture(-1))
-.thenApply(privatePort -> new ConsoleBackend(server, here, tickets, privatePort));
-}
+    private static CompletableFuture<ConsoleBackend> connect(
+            AskedServer server, AskedServer.Now now, ConsoleTickets tickets) {
+        HostPort plain = now.clientAddress();
+        int port = plain == null ? now.secureClientPort() : plain.port();
+        if (port < 0) {
+            return CompletableFuture.failedFuture(new IllegalStateException("no client port is open yet; retry later"));
+        }
+        HostPort here = plain == null || plain.host().equals("0.0.0.0") ? new HostPort(LOOPBACK, port) : plain;
+        return (now.config().clientTls().isPresent()
+                        ? now.openConsolePort(tickets)
+                        : CompletableFuture.completedFuture(-1))
+                .thenApply(privatePort -> new ConsoleBackend(server, here, tickets, privatePort));
+    }
 
     private static CompletableFuture<HttpAnswer> forbidden(String reason) {
         return done(HttpAnswer.text(403, reason + "\n"));
@@ -134,9 +148,10 @@ return (now.config().clientTls().isPresent() ? now.openConsolePort(tickets) : Co
         AdminPage.Open open = page;
         if (open == null) {
             Iterator<AdminPage> found = ServiceLoader.load(AdminPage.class).iterator();
-            if (!found.hasNext()) { return new Absent("this application does not include the console"); }
-            open = found.next()
-                    .open(PATH, server, settings.console(), settings.tls() != null);
+            if (!found.hasNext()) {
+                return new Absent("this application does not include the console");
+            }
+            open = found.next().open(PATH, server, settings.console(), settings.tls() != null);
             page = open;
         }
         return open;

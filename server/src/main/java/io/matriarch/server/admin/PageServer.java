@@ -1,12 +1,11 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.wire.Id;
-
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.history.HistoryPage;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
@@ -22,17 +21,21 @@ public interface PageServer {
      */
     record Proof(String scheme, String secret) {
         /** No header can name a scheme with this prefix, because a colon ends the scheme there. */
-private static final String VERIFIED = ":";
+        private static final String VERIFIED = ":";
 
-/** Wraps an identity that the admin port has verified. */
-@Internal
-public static Proof of(Id verified) { return new Proof(VERIFIED + verified.scheme(), String.valueOf(verified.id())); }
+        /** Wraps an identity that the admin port has verified. */
+        @Internal
+        public static Proof of(Id verified) {
+            return new Proof(VERIFIED + verified.scheme(), String.valueOf(verified.id()));
+        }
 
-/** Returns the identity from {@link #of}, or null if this is a credential to verify. */
-@Internal
-public @Nullable Id verified() { return scheme.startsWith(VERIFIED) ? new Id(scheme.substring(VERIFIED.length()), secret) : null; }
+        /** Returns the identity from {@link #of}, or null if this is a credential to verify. */
+        @Internal
+        public @Nullable Id verified() {
+            return scheme.startsWith(VERIFIED) ? new Id(scheme.substring(VERIFIED.length()), secret) : null;
+        }
 
-/** Masks the secret. */
+        /** Masks the secret. */
         @Override
         public String toString() {
             return scheme + ":***";
@@ -51,21 +54,28 @@ public @Nullable Id verified() { return scheme.startsWith(VERIFIED) ? new Id(sch
     /** Returns the server's client address. */
     HostPort clientAddress();
 
-/** The private address and the session password with which a session gets its caller's verified identities. */
-@Internal
-record SessionRoute(HostPort address, Bytes password) {}
+    /** The private address and the session password with which a session gets its caller's verified identities. */
+    @Internal
+    record SessionRoute(HostPort address, Bytes password) {}
 
-/** Returns how to open a session for {@code caller}, or null if a plaintext connection to {@link #clientAddress} is enough. */
-@Internal
-default @Nullable SessionRoute route(List<Proof> caller) { return null; }
+    /** Returns how to open a session for {@code caller}, or null if a plaintext connection to {@link #clientAddress} is enough. */
+    @Internal
+    default @Nullable SessionRoute route(List<Proof> caller) {
+        return null;
+    }
 
-/** Whether {@link #clientAddress} accepts only TLS. */
-@Internal
-default boolean isTlsOnly() { return false; }
+    /** Whether {@link #clientAddress} accepts only TLS. */
+    @Internal
+    default boolean isTlsOnly() {
+        return false;
+    }
 
-/** Runs a four-letter word without a connection. */
-@Internal
-default CompletableFuture<String> answerWord(String word) { return CompletableFuture.failedFuture(new UnsupportedOperationException("this server has no four-letter words")); }
+    /** Runs a four-letter word without a connection. */
+    @Internal
+    default CompletableFuture<String> answerWord(String word) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this server has no four-letter words"));
+    }
 
     /** Returns the size in bytes of the largest request that the server accepts ({@code jute.maxbuffer}). */
     default int maxRequestBytes() {

@@ -1,8 +1,5 @@
 package io.matriarch.server.client;
 
-import io.matriarch.server.link.PeerCertificate;
-import java.security.cert.X509Certificate;
-
 import io.matriarch.core.database.Overload;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
@@ -17,6 +14,7 @@ import io.matriarch.server.link.Conduit;
 import io.matriarch.server.link.DirectSocket;
 import io.matriarch.server.link.Link;
 import io.matriarch.server.link.Outbox;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.PlainSocket;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
@@ -37,6 +35,7 @@ import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -106,8 +105,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     @Nullable
     ConnectionLoad load;
 
-/** Set before the first input if this is a session of the built-in console on its private port. */
-ConsoleTickets.@Nullable Ticket ticket;
+    /** Set before the first input if this is a session of the built-in console on its private port. */
+    ConsoleTickets.@Nullable Ticket ticket;
 
     ClientLink(ClientPort port, Conduit conduit, String ip) {
         this.port = port;
@@ -425,7 +424,8 @@ ConsoleTickets.@Nullable Ticket ticket;
         }
         phase = Phase.FRAMES;
         id = port.nextId(this);
-        port.events().add(new Event.ClientLinkUp(id, ip, ticket == null ? port.identities(conduit) : ticket.identities()));
+        port.events()
+                .add(new Event.ClientLinkUp(id, ip, ticket == null ? port.identities(conduit) : ticket.identities()));
     }
 
     @Override
@@ -577,7 +577,8 @@ ConsoleTickets.@Nullable Ticket ticket;
         String address = String.valueOf(conduit.remoteAddress());
         boolean isSecure = conduit instanceof ChannelConduit netty && ClientTls.isSpokenOn(netty.channel());
         // Before the first frame, a handshake on another thread may hold the lock of the TLS engine.
-X509Certificate certificate = id != null && conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
-return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure, certificate);
+        X509Certificate certificate =
+                id != null && conduit instanceof ChannelConduit tls ? PeerCertificate.of(tls.channel()) : null;
+        return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure, certificate);
     }
 }

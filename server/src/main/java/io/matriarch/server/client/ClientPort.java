@@ -72,8 +72,8 @@ public final class ClientPort {
     private final ConnectedClients connections;
     private final ClientSocket clear;
     private final ClientSocket secure;
-private final Transport transport;
-private @Nullable ClientSocket console;
+    private final Transport transport;
+    private @Nullable ClientSocket console;
     private final @Nullable ClientTls tls;
     private final boolean isUnified;
     private final boolean keepsEmptySubject;
@@ -145,7 +145,7 @@ private @Nullable ClientSocket console;
             @Nullable TlsContext keys,
             Answers answers) {
         this.transport = transport;
-this.events = events;
+        this.events = events;
         this.links = links;
         this.touched = touched;
         this.config = config;
@@ -216,17 +216,18 @@ this.events = events;
     }
 
     /** Opens a loopback port that admits only the holders of {@code tickets}, and returns its number. */
-@Internal
-public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
-Consumer<Channel> accepted = channel -> {
-ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
-channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
-};
-console = new ClientSocket(transport, events, "private port of the console", config.clientPortListenBacklog(), accepted, null);
-return console.open(names, new HostPort("127.0.0.1", 0));
-}
+    @Internal
+    public CompletableFuture<Integer> openForConsole(NameLookup names, ConsoleTickets tickets) {
+        Consumer<Channel> accepted = channel -> {
+            ClientLink link = new ClientLink(this, new ChannelConduit(channel), ipOf(channel.remoteAddress()));
+            channel.pipeline().addLast(tickets.checker(ticket -> link.ticket = ticket), link);
+        };
+        console = new ClientSocket(
+                transport, events, "private port of the console", config.clientPortListenBacklog(), accepted, null);
+        return console.open(names, new HostPort("127.0.0.1", 0));
+    }
 
-/** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
+    /** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
     public void move(NameLookup names, HostPort address) {
         clear.move(names, address);
     }
@@ -235,7 +236,9 @@ return console.open(names, new HostPort("127.0.0.1", 0));
     public void close() {
         clear.close();
         secure.close();
-if (console != null) { console.close(); }
+        if (console != null) {
+            console.close();
+        }
         if (tls != null) {
             tls.close();
         }
@@ -511,18 +514,18 @@ if (console != null) { console.close(); }
     /** Handles a four-letter word if it is complete, and returns whether it was. */
     boolean tryHandleWord(String word, Bytes received, boolean isInputEnded, ClientLink link) {
         return words.tryHandle(word, received, isInputEnded, caller(link, link::answer));
-}
+    }
 
-/** Runs a four-letter word without arguments for a caller in this process. The whitelist applies. */
-@Internal
-public CompletableFuture<String> answerWord(String word) {
-CompletableFuture<String> response = new CompletableFuture<>();
-words.tryHandle(word, Bytes.utf8(word), true, caller(null, response::complete));
-return response;
-}
+    /** Runs a four-letter word without arguments for a caller in this process. The whitelist applies. */
+    @Internal
+    public CompletableFuture<String> answerWord(String word) {
+        CompletableFuture<String> response = new CompletableFuture<>();
+        words.tryHandle(word, Bytes.utf8(word), true, caller(null, response::complete));
+        return response;
+    }
 
-private WordCaller caller(@Nullable ClientLink link, Consumer<String> response) {
-return new WordCaller() {
+    private WordCaller caller(@Nullable ClientLink link, Consumer<String> response) {
+        return new WordCaller() {
             @Override
             public SocketAddress remoteAddress() {
                 return link == null ? new InetSocketAddress(0) : link.conduit.remoteAddress();
@@ -556,8 +559,8 @@ return new WordCaller() {
             @Override
             public int secureClientPort() {
                 return secureBoundPort();
-}
-};
+            }
+        };
     }
 
     private static String ipOf(SocketAddress address) {

@@ -47,9 +47,11 @@ public final class AdminKeys {
             .conditional()
             .doc("If true, TLS clients must present a trusted certificate.");
     public static final Key<Boolean> TRUST_CLIENT_CA = SECTION.boolOrDefault("matriarch.admin.trustClientCa", false)
-.doc("If true, `admin.needClientAuth` also accepts the certificates that `ssl.trustStore` trusts.")
-.explain("admin.needClientAuth accepts the certificates of ssl.trustStore and ssl.quorum.trustStore", "admin.needClientAuth accepts only the certificates of ssl.quorum.trustStore");
-static final Key<Boolean> ADMIN_CLIENT_ACCESS = SECTION.boolOrDefault("admin.enforceClientAccess", true)
+            .doc("If true, `admin.needClientAuth` also accepts the certificates that `ssl.trustStore` trusts.")
+            .explain(
+                    "admin.needClientAuth accepts the certificates of ssl.trustStore and ssl.quorum.trustStore",
+                    "admin.needClientAuth accepts only the certificates of ssl.quorum.trustStore");
+    static final Key<Boolean> ADMIN_CLIENT_ACCESS = SECTION.boolOrDefault("admin.enforceClientAccess", true)
             .doc("If true, callers get [no more than the client port would give"
                     + " them](security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
     static final Key<Boolean> ADMIN_SNAPSHOT = SECTION.boolOrDefault("admin.snapshot.enabled", true)

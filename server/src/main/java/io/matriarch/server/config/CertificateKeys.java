@@ -1,9 +1,8 @@
 package io.matriarch.server.config;
 
-import java.util.Collections;
-
 import io.matriarch.server.config.Key.Feature;
 import io.matriarch.server.internal.Internal;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
@@ -30,23 +29,25 @@ public final class CertificateKeys {
             .protectiveIf(true)
             .doc("If true, a certificate [may join](security.md#who-may-join) only if it names a member's host"
                     + " or has a listed subject.")
-            .explain(
-                    "only members and backup subjects may join", "servers that are not members may join as observers");
+            .explain("only members and backup subjects may join", "servers that are not members may join as observers");
     static final Key<String> ALLOWED_SUBJECTS = SERVERS.text("matriarch.quorum.allowedSubjects", "")
             .doc("With `membersOnly`, certificates with these subjects count as members."
                     + " Separate them with semicolons.")
             .explain("with matriarch.quorum.membersOnly, certificates with these subjects count as members");
-static final Key<String> BACKUP_SUBJECTS = SERVERS.text("matriarch.quorum.backupSubjects", "")
-.doc("With `membersOnly`, certificates with these subjects may copy all data from any host, but cannot vote or write."
-+ " Separate them with semicolons.")
-.explain("with matriarch.quorum.membersOnly, certificates with these subjects may only copy the data");
+    static final Key<String> BACKUP_SUBJECTS = SERVERS.text("matriarch.quorum.backupSubjects", "")
+            .doc(
+                    "With `membersOnly`, certificates with these subjects may copy all data from any host, but cannot vote or write."
+                            + " Separate them with semicolons.")
+            .explain("with matriarch.quorum.membersOnly, certificates with these subjects may only copy the data");
 
     private CertificateKeys() {}
 
     /** Returns the subjects that may only copy the data. */
-public static List<X500Principal> backupSubjects(ServerConfig config) { return parse(config.get(BACKUP_SUBJECTS)); }
+    public static List<X500Principal> backupSubjects(ServerConfig config) {
+        return parse(config.get(BACKUP_SUBJECTS));
+    }
 
-/** Returns the subjects of members whose certificates do not name the host of their server line. */
+    /** Returns the subjects of members whose certificates do not name the host of their server line. */
     public static List<X500Principal> allowedSubjects(ServerConfig config) {
         return parse(config.get(ALLOWED_SUBJECTS));
     }
@@ -61,8 +62,10 @@ public static List<X500Principal> backupSubjects(ServerConfig config) { return p
     /** Rejects settings with which a connection could avoid the authorization. {@code tls} is null if TLS is off or invalid. */
     static void checkAuthorization(Settings settings, @Nullable QuorumTls tls) {
         if (!Collections.disjoint(checked(settings, ALLOWED_SUBJECTS), checked(settings, BACKUP_SUBJECTS))) {
-settings.add(BACKUP_SUBJECTS, "shares a subject with matriarch.quorum.allowedSubjects; list members there and backups here");
-}
+            settings.add(
+                    BACKUP_SUBJECTS,
+                    "shares a subject with matriarch.quorum.allowedSubjects; list members there and backups here");
+        }
         boolean isOptional = !settings.get(QuorumTlsKeys.SSL_QUORUM_ENABLED)
                 || (tls != null && (tls.isUnified() || tls.clientAuth() != QuorumTls.ClientAuth.NEED));
         if (settings.get(MEMBERS_ONLY) && isOptional) {
@@ -72,16 +75,18 @@ settings.add(BACKUP_SUBJECTS, "shares a subject with matriarch.quorum.allowedSub
         }
     }
 
-private static List<X500Principal> checked(Settings settings, Key<String> key) {
-try {
-List<X500Principal> subjects = parse(settings.get(key));
-if (!subjects.isEmpty() && !settings.get(MEMBERS_ONLY)) {
-settings.warn(key, "has no effect, and any trusted certificate can join; set matriarch.quorum.membersOnly=true");
-}
-return subjects;
-} catch (IllegalArgumentException e) {
-settings.add(key, "must list subjects separated by semicolons, such as CN=backup,O=Example;CN=ops");
-return List.of();
-}
-}
+    private static List<X500Principal> checked(Settings settings, Key<String> key) {
+        try {
+            List<X500Principal> subjects = parse(settings.get(key));
+            if (!subjects.isEmpty() && !settings.get(MEMBERS_ONLY)) {
+                settings.warn(
+                        key,
+                        "has no effect, and any trusted certificate can join; set matriarch.quorum.membersOnly=true");
+            }
+            return subjects;
+        } catch (IllegalArgumentException e) {
+            settings.add(key, "must list subjects separated by semicolons, such as CN=backup,O=Example;CN=ops");
+            return List.of();
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package io.matriarch.server.config;
 
-import java.util.Map;
 import static io.matriarch.server.config.Key.Feature.ENSEMBLE;
 
 import io.matriarch.server.config.Key.Feature;
 import java.security.Security;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +104,9 @@ final class QuorumSaslKeys {
         if (file == null || !file.credentials().check(learner, false)) {
             return null;
         }
-        QuorumSasl.Initiator initiator =
-                file.credentials().isKerberos(learner) ? ticket(settings, learner) : file.credentials().password(learner);
+        QuorumSasl.Initiator initiator = file.credentials().isKerberos(learner)
+                ? ticket(settings, learner)
+                : file.credentials().password(learner);
         if (initiator == null) {
             return null;
         } else if (initiator instanceof QuorumSasl.Password) {
@@ -113,7 +114,8 @@ final class QuorumSaslKeys {
         }
         QuorumSasl sasl = new QuorumSasl(true, true, initiator, new QuorumSasl.Passwords(Map.of()));
         // A Kerberos login finds its section through the holder.
-        return new QuorumSasl(true, true, initiator, sasl.acceptor(), file.reloadable(List.of(learner), sasl, changed -> sasl));
+        return new QuorumSasl(
+                true, true, initiator, sasl.acceptor(), file.reloadable(List.of(learner), sasl, changed -> sasl));
     }
 
     private static void checkDigestAvailable(Settings settings) {

@@ -70,10 +70,16 @@ final class StoreKeys {
         String text = settings.get(type);
         if (text.isEmpty()) {
             text = KeyStoreLoader.typeOf(Path.of(fileName));
-if (text == null) {
-settings.add(type, "is missing, and the file name " + fileName + " and the content do not indicate JKS, PKCS12 or PEM");
-return null;
-} else if (text.equals("BCFKS")) { settings.add(location, NO_BCFKS); return null; }
+            if (text == null) {
+                settings.add(
+                        type,
+                        "is missing, and the file name " + fileName
+                                + " and the content do not indicate JKS, PKCS12 or PEM");
+                return null;
+            } else if (text.equals("BCFKS")) {
+                settings.add(location, NO_BCFKS);
+                return null;
+            }
         }
         try {
             return KeyStoreFile.Type.valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,13 +1,13 @@
 package io.matriarch.server.config;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-import java.util.TreeSet;
-import java.util.Set;
 import io.matriarch.server.internal.Internal;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads single groups of settings from a server's zoo.cfg for the command-line tools, with the server's declarations and this process's
@@ -70,7 +70,8 @@ public final class ToolConfig {
         /** Returns the SASL settings; empty if the observer does not authenticate. */
         public Optional<QuorumSasl> sasl() {
             Settings settings = settings();
-            boolean isUsed = settings.get(QuorumSaslKeys.LEARNER_SASL, values != null && values.containsKey(QUORUM_JAAS));
+            boolean isUsed =
+                    settings.get(QuorumSaslKeys.LEARNER_SASL, values != null && values.containsKey(QUORUM_JAAS));
             return valid(settings, Optional.ofNullable(isUsed ? QuorumSaslKeys.outgoing(settings) : null));
         }
 
@@ -79,7 +80,8 @@ public final class ToolConfig {
                 return load(file);
             }
             String jaas = values.get(QUORUM_JAAS);
-            Settings settings = new Settings(file, name -> jaas != null && name.equals(JaasFile.OPTION) ? jaas : System.getProperty(name));
+            Settings settings = new Settings(
+                    file, name -> jaas != null && name.equals(JaasFile.OPTION) ? jaas : System.getProperty(name));
             values.forEach((key, value) -> settings.add(new Setting(file.toString(), 0, key, value)));
             return settings;
         }
@@ -94,7 +96,8 @@ public final class ToolConfig {
     /** Returns the keys that configure TLS and SASL for connections to quorum ports. */
     public static Set<String> observerKeys() {
         Set<String> keys = new TreeSet<>(ConfigKeys.supported());
-        keys.removeIf(key -> !key.startsWith("sslQuorum") && !key.startsWith("ssl.quorum.") && !key.startsWith("quorum.auth."));
+        keys.removeIf(key ->
+                !key.startsWith("sslQuorum") && !key.startsWith("ssl.quorum.") && !key.startsWith("quorum.auth."));
         return keys;
     }
 

@@ -1,7 +1,6 @@
 package io.matriarch.server.http;
 
 import io.matriarch.server.link.PeerCertificate;
-
 import io.matriarch.wire.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -219,7 +218,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                     head.uri(),
                     head.headers(),
                     (InetSocketAddress) channel.remoteAddress(),
-                    channel.pipeline().get(SslHandler.class) != null, PeerCertificate.chainOf(channel),
+                    channel.pipeline().get(SslHandler.class) != null,
+                    PeerCertificate.chainOf(channel),
                     bodyAfter(head, reservation),
                     reservation);
         } catch (IllegalArgumentException e) {

@@ -1,14 +1,13 @@
 package io.matriarch.server.http;
 
-import io.matriarch.wire.Id;
-import java.security.cert.X509Certificate;
-
 import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,10 +22,10 @@ public final class HttpRequest {
     private final HttpHeaders headers;
     private final InetSocketAddress remote;
     private final boolean isTls;
-private final List<X509Certificate> certificates;
+    private final List<X509Certificate> certificates;
     private final Body body;
     private final RequestBudget.Reservation reservation;
-private volatile List<Id> identities = List.of();
+    private volatile List<Id> identities = List.of();
 
     /** Reads the request body. At most one method may be called, once. */
     interface Body {
@@ -45,7 +44,8 @@ private volatile List<Id> identities = List.of();
             String target,
             HttpHeaders headers,
             InetSocketAddress remote,
-            boolean isTls, List<X509Certificate> certificates,
+            boolean isTls,
+            List<X509Certificate> certificates,
             Body body,
             RequestBudget.Reservation reservation) {
         QueryStringDecoder decoder = new QueryStringDecoder(target);
@@ -55,7 +55,7 @@ private volatile List<Id> identities = List.of();
         this.headers = headers;
         this.remote = remote;
         this.isTls = isTls;
-this.certificates = certificates;
+        this.certificates = certificates;
         this.body = body;
         this.reservation = reservation;
     }
@@ -91,17 +91,23 @@ this.certificates = certificates;
         return isTls;
     }
 
-/** Returns the certificate chain that the client presented, which may be untrusted or empty. */
-@Internal
-public List<X509Certificate> certificates() { return certificates; }
+    /** Returns the certificate chain that the client presented, which may be untrusted or empty. */
+    @Internal
+    public List<X509Certificate> certificates() {
+        return certificates;
+    }
 
-/** Returns the verified identities of the client's certificate. They are empty until {@link #identify} is called. */
-@Internal
-public List<Id> identities() { return identities; }
+    /** Returns the verified identities of the client's certificate. They are empty until {@link #identify} is called. */
+    @Internal
+    public List<Id> identities() {
+        return identities;
+    }
 
-/** Records the result of verifying {@link #certificates}. */
-@Internal
-public void identify(List<Id> verified) { identities = List.copyOf(verified); }
+    /** Records the result of verifying {@link #certificates}. */
+    @Internal
+    public void identify(List<Id> verified) {
+        identities = List.copyOf(verified);
+    }
 
     /**
      * Writes the body to {@code file}, which is created or truncated. Call at most once, before responding. A body is read only on request.

@@ -67,8 +67,8 @@ public final class JsonLine {
         } else if (value instanceof Collection<?> many) {
             list(line, many);
         } else if (value instanceof Map<?, ?> fields) {
-map(line, fields);
-} else if (value instanceof Record nested) {
+            map(line, fields);
+        } else if (value instanceof Record nested) {
             object(line, nested);
         } else {
             Escapes.appendAsciiJson(line, value.toString());
@@ -87,17 +87,17 @@ map(line, fields);
     }
 
     private static void map(StringBuilder line, Map<?, ?> fields) {
-String separator = "";
-line.append('{');
-for (Map.Entry<?, ?> field : fields.entrySet()) {
-Escapes.appendAsciiJson(line.append(separator), String.valueOf(field.getKey()));
-value(line.append(':'), field.getValue());
-separator = ",";
-}
-line.append('}');
-}
+        String separator = "";
+        line.append('{');
+        for (Map.Entry<?, ?> field : fields.entrySet()) {
+            Escapes.appendAsciiJson(line.append(separator), String.valueOf(field.getKey()));
+            value(line.append(':'), field.getValue());
+            separator = ",";
+        }
+        line.append('}');
+    }
 
-private static void object(StringBuilder line, Record nested) {
+    private static void object(StringBuilder line, Record nested) {
         String separator = "";
         line.append('{');
         for (RecordComponent field : nested.getClass().getRecordComponents()) {

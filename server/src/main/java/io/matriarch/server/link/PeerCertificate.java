@@ -1,12 +1,10 @@
 package io.matriarch.server.link;
 
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.stream.Stream;
-
 import io.matriarch.server.internal.Internal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -14,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -30,22 +29,31 @@ public final class PeerCertificate {
     /** Returns null if the other side presented no certificate. */
     public static @Nullable X509Certificate of(Channel channel) {
         List<X509Certificate> chain = chainOf(channel);
-return chain.isEmpty() ? null : chain.get(0);
-}
+        return chain.isEmpty() ? null : chain.get(0);
+    }
 
-/** Returns the certificates that the other side presented, its own first. */
-public static List<X509Certificate> chainOf(Channel channel) {
-SslHandler tls = channel.pipeline().get(SslHandler.class);
-try {
-return tls == null ? List.of() : Stream.of(tls.engine().getSession().getPeerCertificates()).map(X509Certificate.class::cast).toList();
-} catch (SSLPeerUnverifiedException e) { return List.of(); }
-}
+    /** Returns the certificates that the other side presented, its own first. */
+    public static List<X509Certificate> chainOf(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        try {
+            return tls == null
+                    ? List.of()
+                    : Stream.of(tls.engine().getSession().getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList();
+        } catch (SSLPeerUnverifiedException e) {
+            return List.of();
+        }
+    }
 
-/** Returns the SHA-256 hash of the DER encoding, in lowercase hexadecimal. */
-public static String fingerprint(X509Certificate certificate) {
-try { return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded())); }
-catch (GeneralSecurityException e) { throw new IllegalStateException("cannot hash the certificate " + identity(certificate), e); }
-}
+    /** Returns the SHA-256 hash of the DER encoding, in lowercase hexadecimal. */
+    public static String fingerprint(X509Certificate certificate) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot hash the certificate " + identity(certificate), e);
+        }
+    }
 
     /**
      * Returns the subject in RFC 2253 format. Deviation: in ZooKeeper, all certificates without a subject are one user. Here their

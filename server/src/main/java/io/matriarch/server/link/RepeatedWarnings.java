@@ -1,12 +1,11 @@
 package io.matriarch.server.link;
 
-import io.matriarch.server.internal.Internal;
-import java.util.function.Function;
-
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -75,16 +74,18 @@ public final class RepeatedWarnings {
     }
 
     /** Creates a limiter for messages about learners. */
-@Internal
-public static RepeatedWarnings ofLearners(EventQueue events) {
-return new RepeatedWarnings(events, System::nanoTime, TraceEvent.Topic.ZAB, MAX_TEXTS, Integer.MAX_VALUE);
-}
+    @Internal
+    public static RepeatedWarnings ofLearners(EventQueue events) {
+        return new RepeatedWarnings(events, System::nanoTime, TraceEvent.Topic.ZAB, MAX_TEXTS, Integer.MAX_VALUE);
+    }
 
-/** Logs {@code text} and {@code detail} at the level INFO. Messages that differ only in the detail are repetitions. */
-@Internal
-public void notice(String text, String detail) { log(text, 1, suffix -> new TraceEvent.Notice(topic, text + detail + suffix)); }
+    /** Logs {@code text} and {@code detail} at the level INFO. Messages that differ only in the detail are repetitions. */
+    @Internal
+    public void notice(String text, String detail) {
+        log(text, 1, suffix -> new TraceEvent.Notice(topic, text + detail + suffix));
+    }
 
-/** Logs {@code text}, subject to the rate limit. */
+    /** Logs {@code text}, subject to the rate limit. */
     public void warn(String text) {
         warn(text, 1);
     }
@@ -95,10 +96,10 @@ public void notice(String text, String detail) { log(text, 1, suffix -> new Trac
     }
 
     private void warn(String text, int least) {
-log(text, least, suffix -> new TraceEvent.Warning(topic, text + suffix));
-}
+        log(text, least, suffix -> new TraceEvent.Warning(topic, text + suffix));
+    }
 
-private void log(String text, int least, Function<String, TraceEvent> withSuffix) {
+    private void log(String text, int least, Function<String, TraceEvent> withSuffix) {
         long now = nanos.getAsLong();
         Repetitions repetition = repetitions.computeIfAbsent(text, added -> new Repetitions());
         if (repetitions.size() > maxTexts) {

@@ -1,8 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.server.link.RepeatedWarnings;
-import io.matriarch.server.tls.PeerAuthorization;
-
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
@@ -16,6 +13,8 @@ import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.link.PlainSocket;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.server.link.RemoteAddress;
+import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.server.tls.PeerAuthorization;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
@@ -56,7 +55,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private final Consumer<Outbox> touched;
     private final PeerBacklogs backlogs;
     private final AddressBook book;
-private final RepeatedWarnings log;
+    private final RepeatedWarnings log;
     private final ReceiveBuffer received = new ReceiveBuffer();
 
     private @Nullable ServerId learner;
@@ -71,7 +70,7 @@ private final RepeatedWarnings log;
     private long arrivingNanos;
     private boolean isClosed;
     private boolean isHeld;
-private boolean isBackup;
+    private boolean isBackup;
     private @Nullable Runnable giveUp;
 
     /** The origin of the connection. */
@@ -91,8 +90,9 @@ private boolean isBackup;
             LinkTable links,
             Consumer<Outbox> touched,
             PeerBacklogs backlogs,
-            AddressBook book, RepeatedWarnings log) {
-this.log = log;
+            AddressBook book,
+            RepeatedWarnings log) {
+        this.log = log;
         this.book = book;
         this.id = id;
         this.origin = origin;
@@ -256,7 +256,7 @@ this.log = log;
             return;
         }
         channel = begun;
-isBackup = PeerAuthorization.isBackup(begun);
+        isBackup = PeerAuthorization.isBackup(begun);
         outbox = new Outbox(begun, touched);
         backlogs.add(this);
         begun.closeFuture().addListener(closed -> release());
@@ -338,8 +338,10 @@ isBackup = PeerAuthorization.isBackup(begun);
                 learner = idOf(packet);
                 logIfNotMember();
             }
-            if (isBackup && !admitFromBackup(packet)) { return; }
-events.add(new Event.PacketReceived(id, packet));
+            if (isBackup && !admitFromBackup(packet)) {
+                return;
+            }
+            events.add(new Event.PacketReceived(id, packet));
             if (origin == Origin.DIALLED && packet.type() == PacketType.SNAP) {
                 snapshot = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, lengthLimit);
             }
@@ -349,25 +351,29 @@ events.add(new Event.PacketReceived(id, packet));
     /** Such a learner receives all data, so an audit needs to know who it was. */
     private void logIfNotMember() {
         if (learner != null && book.member(learner) == null) {
-log.notice("a learner that is not a member, such as a backup, connected from " + hostAndCertificate(), " and ID " + learner);
-}
-}
+            log.notice(
+                    "a learner that is not a member, such as a backup, connected from " + hostAndCertificate(),
+                    " and ID " + learner);
+        }
+    }
 
-/** Checks the ID with every packet, because a reconfiguration can give it to a member. */
-private boolean admitFromBackup(QuorumPacket packet) {
-String objection = BackupPackets.objection(packet, learner != null && book.member(learner) != null);
-if (objection != null) {
-log.warn("disconnected a backup at " + hostAndCertificate() + ": it tried to " + objection + ", but matriarch.quorum.backupSubjects allows only copying data");
-fail("a backup may not " + objection);
-}
-return objection == null;
-}
+    /** Checks the ID with every packet, because a reconfiguration can give it to a member. */
+    private boolean admitFromBackup(QuorumPacket packet) {
+        String objection = BackupPackets.objection(packet, learner != null && book.member(learner) != null);
+        if (objection != null) {
+            log.warn("disconnected a backup at " + hostAndCertificate() + ": it tried to " + objection
+                    + ", but matriarch.quorum.backupSubjects allows only copying data");
+            fail("a backup may not " + objection);
+        }
+        return objection == null;
+    }
 
-/** Omits the port, so that the log recognizes repetitions. */
-private String hostAndCertificate() {
-X509Certificate certificate = channel == null ? null : PeerCertificate.of(channel);
-return address().replaceFirst(":\\d+$", "") + " with " + (certificate == null ? "no certificate" : "the certificate " + PeerCertificate.identity(certificate));
-}
+    /** Omits the port, so that the log recognizes repetitions. */
+    private String hostAndCertificate() {
+        X509Certificate certificate = channel == null ? null : PeerCertificate.of(channel);
+        return address().replaceFirst(":\\d+$", "") + " with "
+                + (certificate == null ? "no certificate" : "the certificate " + PeerCertificate.identity(certificate));
+    }
 
     /** Returns null for a malformed greeting, which the core rejects. */
     private static @Nullable ServerId idOf(QuorumPacket greeting) {

@@ -1,7 +1,5 @@
 package io.matriarch.server.quorum;
 
-import io.matriarch.server.link.RepeatedWarnings;
-
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -20,6 +18,7 @@ import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Obstacle;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
+import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.ServerId;
@@ -58,7 +57,7 @@ public final class QuorumPort {
     private final boolean isOnAll;
     private final PeerGates gates;
     private final PeerBacklogs backlogs;
-private final RepeatedWarnings log;
+    private final RepeatedWarnings log;
     private int accepted;
 
     /**
@@ -92,7 +91,7 @@ private final RepeatedWarnings log;
             Limits limits,
             long backlogBytes) {
         this.gates = gates;
-this.log = RepeatedWarnings.ofLearners(events);
+        this.log = RepeatedWarnings.ofLearners(events);
         this.events = events;
         this.links = links;
         this.touched = touched;

@@ -125,9 +125,9 @@ final class CertificateNames {
         return all.isEmpty() ? "no host" : String.join(", ", all);
     }
 
-/** Returns the name for messages, such as "certificate CN=zk1". */
-static String describe(X509Certificate certificate) {
-String subject = certificate.getSubjectX500Principal().getName();
-return "certificate " + (subject.isEmpty() ? "for " + of(certificate) : subject);
-}
+    /** Returns the name for messages, such as "certificate CN=zk1". */
+    static String describe(X509Certificate certificate) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        return "certificate " + (subject.isEmpty() ? "for " + of(certificate) : subject);
+    }
 }

@@ -131,10 +131,10 @@ public final class ClientTls {
         }
         X509Certificate shown = PeerCertificate.of(channel);
         return shown == null ? List.of() : identities(shown, superUser, keepsEmptySubject);
-}
+    }
 
-/** Returns the identities of a trusted certificate. */
-static List<Id> identities(X509Certificate shown, @Nullable String superUser, boolean keepsEmptySubject) {
+    /** Returns the identities of a trusted certificate. */
+    static List<Id> identities(X509Certificate shown, @Nullable String superUser, boolean keepsEmptySubject) {
         String subject =
                 keepsEmptySubject ? shown.getSubjectX500Principal().getName() : PeerCertificate.identity(shown);
         Id id = new Id(SCHEME, subject);

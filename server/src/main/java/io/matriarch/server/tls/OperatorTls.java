@@ -2,14 +2,13 @@ package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.internal.Internal;
-import io.netty.handler.ssl.SslContext;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 import io.matriarch.server.link.Gate;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TLS on the admin port, with the same keys as TLS between servers (SURFACE-9). Its clients are users and tools, not servers, so host names
@@ -18,11 +17,11 @@ import io.netty.handler.ssl.ClientAuth;
 public final class OperatorTls implements Gate {
     private final TlsContext context;
     private final Runnable inClearText;
-private final @Nullable CallerCertificates callers;
-private volatile @Nullable Combined combined;
+    private final @Nullable CallerCertificates callers;
+    private volatile @Nullable Combined combined;
 
-/** A context for one version of each store. A reload replaces it, so that no session of a removed CA can be resumed. */
-private record Combined(TlsMaterial own, TlsMaterial clients, SslContext server) {}
+    /** A context for one version of each store. A reload replaces it, so that no session of a removed CA can be resumed. */
+    private record Combined(TlsMaterial own, TlsMaterial clients, SslContext server) {}
 
     /**
      * Creates the gate.
@@ -31,13 +30,13 @@ private record Combined(TlsMaterial own, TlsMaterial clients, SslContext server)
      */
     public OperatorTls(TlsContext context, Runnable inClearText) {
         this(context, inClearText, null);
-}
+    }
 
-/** Creates a gate that also requests the certificates of clients, unless {@code callers} is null. */
-@Internal
-public OperatorTls(TlsContext context, Runnable inClearText, @Nullable CallerCertificates callers) {
-this.callers = callers;
-this.context = context;
+    /** Creates a gate that also requests the certificates of clients, unless {@code callers} is null. */
+    @Internal
+    public OperatorTls(TlsContext context, Runnable inClearText, @Nullable CallerCertificates callers) {
+        this.callers = callers;
+        this.context = context;
         this.inClearText = inClearText;
     }
 
@@ -61,21 +60,27 @@ this.context = context;
     /** Adds the TLS handler. Later handlers receive no data until the handshake completes. */
     private void beginTls(Channel channel) {
         channel.pipeline().addLast(server().newHandler(channel.alloc()));
-}
+    }
 
-private SslContext server() {
-boolean isRequired = context.config().clientAuth() == QuorumTls.ClientAuth.NEED;
-if (callers == null || (isRequired && !callers.admitsClients())) { return context.server(); }
-TlsMaterial own = context.material();
-TlsMaterial clients = callers.material();
-Combined known = combined;
-if (known == null || !known.own().equals(own) || !known.clients().equals(clients)) {
-OperatorTrustManager trust = new OperatorTrustManager(isRequired ? List.of(own, clients) : List.of(clients), isRequired);
-known = new Combined(own, clients, own.serverTrusting(context.config(), trust, isRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL));
-combined = known;
-}
-return known.server();
-}
+    private SslContext server() {
+        boolean isRequired = context.config().clientAuth() == QuorumTls.ClientAuth.NEED;
+        if (callers == null || (isRequired && !callers.admitsClients())) {
+            return context.server();
+        }
+        TlsMaterial own = context.material();
+        TlsMaterial clients = callers.material();
+        Combined known = combined;
+        if (known == null || !known.own().equals(own) || !known.clients().equals(clients)) {
+            OperatorTrustManager trust =
+                    new OperatorTrustManager(isRequired ? List.of(own, clients) : List.of(clients), isRequired);
+            known = new Combined(
+                    own,
+                    clients,
+                    own.serverTrusting(context.config(), trust, isRequired ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL));
+            combined = known;
+        }
+        return known.server();
+    }
 
     @Override
     public void dialled(Channel channel, HostPort address, Passage passage) {

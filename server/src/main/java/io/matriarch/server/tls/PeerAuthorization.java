@@ -25,25 +25,23 @@ import org.jspecify.annotations.Nullable;
 public final class PeerAuthorization implements Gate {
     private static final AttributeKey<Boolean> BACKUP = AttributeKey.valueOf(PeerAuthorization.class, "backup");
 
-private final PeerTls tls;
+    private final PeerTls tls;
     private final List<X500Principal> allowed;
-private final List<X500Principal> backups;
+    private final List<X500Principal> backups;
     private final AddressBook book;
     private final RepeatedWarnings warnings;
 
     private PeerAuthorization(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
         this.tls = tls;
         this.allowed = CertificateKeys.allowedSubjects(config);
-this.backups = CertificateKeys.backupSubjects(config);
+        this.backups = CertificateKeys.backupSubjects(config);
         this.book = book;
         this.warnings = warnings;
     }
 
     /** Returns {@code tls}, followed by the authorization if that is enabled. */
     public static Gate after(PeerTls tls, ServerConfig config, AddressBook book, RepeatedWarnings warnings) {
-        return config.get(CertificateKeys.MEMBERS_ONLY)
-                ? new PeerAuthorization(tls, config, book, warnings)
-                : tls;
+        return config.get(CertificateKeys.MEMBERS_ONLY) ? new PeerAuthorization(tls, config, book, warnings) : tls;
     }
 
     /** Returns the advice for an ensemble that any trusted certificate can join; otherwise an empty list. */
@@ -63,34 +61,44 @@ this.backups = CertificateKeys.backupSubjects(config);
     }
 
     /** Whether the connection was admitted only to copy data. Its protocol handler must enforce that. */
-public static boolean isBackup(Channel channel) { return channel.hasAttr(BACKUP); }
+    public static boolean isBackup(Channel channel) {
+        return channel.hasAttr(BACKUP);
+    }
 
-/** Guards the election port, which backups may not use. */
-@Override
-public void accepted(Channel channel, Passage passage) { tls.accepted(channel, authorizing(channel, passage, this::whyNotMember)); }
+    /** Guards the election port, which backups may not use. */
+    @Override
+    public void accepted(Channel channel, Passage passage) {
+        tls.accepted(channel, authorizing(channel, passage, this::whyNotMember));
+    }
 
-/** Guards the ports for learners. */
-@Override
-public void acceptedToStay(Channel channel, Passage passage) {
-tls.acceptedToStay(channel, authorizing(channel, passage, certificate -> admitLearner(channel, certificate)), this::hasBackupSubject);
-}
+    /** Guards the ports for learners. */
+    @Override
+    public void acceptedToStay(Channel channel, Passage passage) {
+        tls.acceptedToStay(
+                channel,
+                authorizing(channel, passage, certificate -> admitLearner(channel, certificate)),
+                this::hasBackupSubject);
+    }
 
-/** Host name verification covers the server at the other end, unless it has a backup's certificate. */
-@Override
-public void dialled(Channel channel, HostPort address, Passage passage) { tls.dialled(channel, address, authorizing(channel, passage, this::whyNotServer)); }
+    /** Host name verification covers the server at the other end, unless it has a backup's certificate. */
+    @Override
+    public void dialled(Channel channel, HostPort address, Passage passage) {
+        tls.dialled(channel, address, authorizing(channel, passage, this::whyNotServer));
+    }
 
-private interface Rule {
-/** Returns why the certificate is rejected, or null. */
-@Nullable String objection(X509Certificate certificate);
-}
+    private interface Rule {
+        /** Returns why the certificate is rejected, or null. */
+        @Nullable
+        String objection(X509Certificate certificate);
+    }
 
-private Passage authorizing(Channel channel, Passage passage, Rule rule) {
+    private Passage authorizing(Channel channel, Passage passage, Rule rule) {
         return new Passage() {
             @Override
             @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
             public void ready() {
                 X509Certificate certificate = PeerCertificate.of(channel);
-String objection = certificate == null ? "it presented no certificate" : rule.objection(certificate);
+                String objection = certificate == null ? "it presented no certificate" : rule.objection(certificate);
                 if (objection == null) {
                     passage.ready();
                     return;
@@ -108,26 +116,35 @@ String objection = certificate == null ? "it presented no certificate" : rule.ob
         };
     }
 
-    private boolean hasBackupSubject(X509Certificate certificate) { return backups.contains(new X500Principal(PeerCertificate.identity(certificate))); }
+    private boolean hasBackupSubject(X509Certificate certificate) {
+        return backups.contains(new X500Principal(PeerCertificate.identity(certificate)));
+    }
 
-private @Nullable String admitLearner(Channel channel, X509Certificate certificate) {
-if (!hasBackupSubject(certificate)) { return whyNotMember(certificate); }
-channel.attr(BACKUP).set(true);
-return null;
-}
+    private @Nullable String admitLearner(Channel channel, X509Certificate certificate) {
+        if (!hasBackupSubject(certificate)) {
+            return whyNotMember(certificate);
+        }
+        channel.attr(BACKUP).set(true);
+        return null;
+    }
 
-private @Nullable String whyNotServer(X509Certificate certificate) {
-return hasBackupSubject(certificate) ? "its certificate " + PeerCertificate.identity(certificate) + " is in matriarch.quorum.backupSubjects, so it may only copy data; give a server its own certificate" : null;
-}
+    private @Nullable String whyNotServer(X509Certificate certificate) {
+        return hasBackupSubject(certificate)
+                ? "its certificate " + PeerCertificate.identity(certificate)
+                        + " is in matriarch.quorum.backupSubjects, so it may only copy data; give a server its own certificate"
+                : null;
+    }
 
-private @Nullable String whyNotMember(X509Certificate certificate) {
-if (hasBackupSubject(certificate)) { return whyNotServer(certificate); }
+    private @Nullable String whyNotMember(X509Certificate certificate) {
+        if (hasBackupSubject(certificate)) {
+            return whyNotServer(certificate);
+        }
         CertificateNames names = CertificateNames.of(certificate);
         String subject = PeerCertificate.identity(certificate);
         return book.hosts().stream().anyMatch(names::include) || allowed.contains(new X500Principal(subject))
                 ? null
                 : "its certificate " + subject + " is for " + names
                         + ", which is not the host of a server line; add a server to the configuration or to"
-+ " matriarch.quorum.allowedSubjects, and a backup to matriarch.quorum.backupSubjects";
+                        + " matriarch.quorum.allowedSubjects, and a backup to matriarch.quorum.backupSubjects";
     }
 }

@@ -1,8 +1,5 @@
 package io.matriarch.server.tls;
 
-import java.security.cert.X509Certificate;
-import java.util.function.Predicate;
-
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
@@ -12,7 +9,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ImmediateExecutor;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /**
  * TLS on the election and quorum ports (ELECTION-1.9, ZAB-2.2). DNS lookups and the expensive steps of outgoing handshakes run on dedicated
@@ -56,12 +55,12 @@ public final class PeerTls implements Gate {
     @Override
     public void acceptedToStay(Channel channel, Passage passage) {
         acceptedToStay(channel, passage, shown -> false);
-}
+    }
 
-/** Skips host name verification for a trusted certificate that {@code needsNoHost}. */
-void acceptedToStay(Channel channel, Passage passage, Predicate<X509Certificate> needsNoHost) {
-accepted(channel, handshakes.threads(), passage, needsNoHost);
-}
+    /** Skips host name verification for a trusted certificate that {@code needsNoHost}. */
+    void acceptedToStay(Channel channel, Passage passage, Predicate<X509Certificate> needsNoHost) {
+        accepted(channel, handshakes.threads(), passage, needsNoHost);
+    }
 
     private void accepted(Channel channel, Executor steps, Passage passage, Predicate<X509Certificate> needsNoHost) {
         RemoteEndpoint caller = new RemoteEndpoint(
@@ -70,7 +69,9 @@ accepted(channel, handshakes.threads(), passage, needsNoHost);
                 config.isUnified()
                         ? "keep portUnification enabled until that server has sslQuorum=true"
                         : "set sslQuorum=true on that server, and portUnification=true on this server until then",
-                shown -> needsNoHost.test(shown) ? null : names.verifyIncoming(shown, (InetSocketAddress) channel.remoteAddress()));
+                shown -> needsNoHost.test(shown)
+                        ? null
+                        : names.verifyIncoming(shown, (InetSocketAddress) channel.remoteAddress()));
         handshakes.accept(channel, config.isUnified(), steps, caller, passage);
     }
 

@@ -5,7 +5,6 @@ import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +21,18 @@ record StoreContent(
         String password,
         @Nullable String readError) {
     /** Loads a store once, with the password from the configuration. */
-static KeyStore load(KeyStoreFile file, boolean isTrustStore) throws GeneralSecurityException, IOException {
-return KeyStoreLoader.parse(file.type().name(), KeyStoreLoader.read(file.location(), isTrustStore), file.password(), isTrustStore);
-}
+    static KeyStore load(KeyStoreFile file, boolean isTrustStore) throws GeneralSecurityException, IOException {
+        return KeyStoreLoader.parse(
+                file.type().name(), KeyStoreLoader.read(file.location(), isTrustStore), file.password(), isTrustStore);
+    }
 
-static StoreContent read(KeyStoreFile file, boolean isTrustStore) {
+    static StoreContent read(KeyStoreFile file, boolean isTrustStore) {
         String source = "its password file";
         try {
             String password = file.currentPassword();
             source = "it";
-            return new StoreContent(file, Bytes.wrap(KeyStoreLoader.read(file.location(), isTrustStore)), password, null);
+            return new StoreContent(
+                    file, Bytes.wrap(KeyStoreLoader.read(file.location(), isTrustStore)), password, null);
         } catch (IOException e) {
             return new StoreContent(
                     file, Bytes.EMPTY, "", source + " cannot be read (" + TextFileDecoder.describeReadError(e) + ")");
@@ -54,9 +55,7 @@ static StoreContent read(KeyStoreFile file, boolean isTrustStore) {
     /** Describes a PEM block that {@link #parse} skips, or returns null if there is none. */
     @Nullable
     String damage() {
-        String damage = file.type() == KeyStoreFile.Type.PEM
-                ? KeyStoreLoader.damageIn(bytes.toByteArray())
-                : null;
+        String damage = file.type() == KeyStoreFile.Type.PEM ? KeyStoreLoader.damageIn(bytes.toByteArray()) : null;
         return damage == null ? null : "in " + file + ", " + damage + "; correct or remove the block";
     }
 

@@ -1,17 +1,16 @@
 package io.matriarch.server.tls;
 
-import io.matriarch.server.link.PeerCertificate;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.PeerCertificate;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +45,11 @@ public final class TlsContext {
     /** When {@link #lastSeen} was last rejected, or null. */
     private @Nullable Instant rejectedAt;
 
-    private record Tested(TlsMaterial material, Map<Problem, String> problems, CertificateExpiry expiry, List<String> trustedFingerprints) {}
+    private record Tested(
+            TlsMaterial material,
+            Map<Problem, String> problems,
+            CertificateExpiry expiry,
+            List<String> trustedFingerprints) {}
 
     /**
      * Loads the keys and certificates.
@@ -82,19 +85,24 @@ public final class TlsContext {
         return config;
     }
 
-    TlsMaterial material() { return current.material(); }
+    TlsMaterial material() {
+        return current.material();
+    }
 
-/** Returns the fingerprints of the certificates in use: {@code own} and the list {@code trusted}. */
-@Internal
-public Map<String, Object> fingerprints() {
-TlsMaterial material = material();
-Map<String, Object> fields = new LinkedHashMap<>();
-fields.put("own", PeerCertificate.fingerprint(material.presentedChains(Instant.now()).get(0).get(0)));
-fields.put("trusted", current.trustedFingerprints());
-return fields;
-}
+    /** Returns the fingerprints of the certificates in use: {@code own} and the list {@code trusted}. */
+    @Internal
+    public Map<String, Object> fingerprints() {
+        TlsMaterial material = material();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(
+                "own",
+                PeerCertificate.fingerprint(
+                        material.presentedChains(Instant.now()).get(0).get(0)));
+        fields.put("trusted", current.trustedFingerprints());
+        return fields;
+    }
 
-SslContext server() {
+    SslContext server() {
         return current.material().server();
     }
 
@@ -199,7 +207,13 @@ SslContext server() {
                 material,
                 TlsSelfTest.run(config, material, connectsToPeers),
                 new CertificateExpiry(material, usesTrustStore, now),
-material.trusted().stream().sorted(Comparator.comparing(X509Certificate::getNotBefore).reversed()).limit(CertificateExpiry.MAX_TRUSTED).map(PeerCertificate::fingerprint).sorted().toList());
+                material.trusted().stream()
+                        .sorted(Comparator.comparing(X509Certificate::getNotBefore)
+                                .reversed())
+                        .limit(CertificateExpiry.MAX_TRUSTED)
+                        .map(PeerCertificate::fingerprint)
+                        .sorted()
+                        .toList());
     }
 
     /** Rejects unusable keys. While the keys in use still work, also rejects keys with a problem that those do not have. */

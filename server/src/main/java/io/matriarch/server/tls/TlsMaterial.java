@@ -35,7 +35,9 @@ record TlsMaterial(
         Source source,
         KeyStore keyStore,
         Map<String, List<X509Certificate>> chains,
-        KeyManagerFactory keys, X509ExtendedTrustManager trust, List<X509Certificate> trusted,
+        KeyManagerFactory keys,
+        X509ExtendedTrustManager trust,
+        List<X509Certificate> trusted,
         SslContext server,
         SslContext client,
         @Nullable RevocationCheck revocation) {
@@ -46,7 +48,9 @@ record TlsMaterial(
             StoreContent keys = StoreContent.read(config.keyStore(), false);
             return new Source(
                     keys,
-                    config.trustStore().equals(config.keyStore()) ? keys : StoreContent.read(config.trustStore(), true));
+                    config.trustStore().equals(config.keyStore())
+                            ? keys
+                            : StoreContent.read(config.trustStore(), true));
         }
     }
 
@@ -84,7 +88,15 @@ record TlsMaterial(
                     ? null
                     : new RevocationCheck(trustStore, config.revocation(), config.use());
             return new TlsMaterial(
-                    source, keyStore, chains, keys, trust, List.of(trust.getAcceptedIssuers()), server, client, revocation);
+                    source,
+                    keyStore,
+                    chains,
+                    keys,
+                    trust,
+                    List.of(trust.getAcceptedIssuers()),
+                    server,
+                    client,
+                    revocation);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
         }
@@ -105,12 +117,17 @@ record TlsMaterial(
     }
 
     /** Returns a server context with these keys, another trust manager, and its own session cache. */
-SslContext serverTrusting(QuorumTls config, TrustManager other, ClientAuth clientAuth) {
-try { return common(SslContextBuilder.forServer(keys), config, other).clientAuth(clientAuth).build(); }
-catch (IOException e) { throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e); }
-}
+    SslContext serverTrusting(QuorumTls config, TrustManager other, ClientAuth clientAuth) {
+        try {
+            return common(SslContextBuilder.forServer(keys), config, other)
+                    .clientAuth(clientAuth)
+                    .build();
+        } catch (IOException e) {
+            throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
+        }
+    }
 
-private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
+    private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
         SslContextBuilder common =
                 builder.sslProvider(SslProvider.JDK).trustManager(trust).protocols(config.protocols());
         return config.cipherSuites().isEmpty() ? common : common.ciphers(config.cipherSuites());

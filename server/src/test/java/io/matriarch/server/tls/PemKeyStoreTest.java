@@ -4,9 +4,9 @@ import static io.matriarch.harness.tls.TestIdentity.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.keys.internal.Der;
 import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
+import io.matriarch.keys.internal.Der;
 import io.matriarch.server.config.KeyStoreFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

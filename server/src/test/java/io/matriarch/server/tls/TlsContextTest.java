@@ -234,17 +234,17 @@ class TlsContextTest {
     /** Kubernetes updates a mounted Secret by replacing the link {@code ..data}. */
     @Test
     void separateCertificateFileIsReloaded() throws Exception {
-keys = pem("tls.key", own.keyPem());
-pem("tls.crt", own.certificatePem());
-TlsContext context = forPeers();
-TestIdentity renewed = ca.issue("zk", own.keys(), -1, 200);
-pem("tls.crt", renewed.certificatePem());
-assertThat(reload(context)).isTrue();
-assertThat(connect(context, context)).isEqualTo(renewed.certificate());
-}
+        keys = pem("tls.key", own.keyPem());
+        pem("tls.crt", own.certificatePem());
+        TlsContext context = forPeers();
+        TestIdentity renewed = ca.issue("zk", own.keys(), -1, 200);
+        pem("tls.crt", renewed.certificatePem());
+        assertThat(reload(context)).isTrue();
+        assertThat(connect(context, context)).isEqualTo(renewed.certificate());
+    }
 
-@Test
-void swappedLinkIsNoticedDespiteTheSameSizeAndTime() throws Exception {
+    @Test
+    void swappedLinkIsNoticedDespiteTheSameSizeAndTime() throws Exception {
         TestIdentity renewed = ca.issue("zk", 200);
         for (TestIdentity each : List.of(own, renewed)) {
             Path version = Files.createDirectory(dir.resolve(each.equals(own) ? "v1" : "v2"));

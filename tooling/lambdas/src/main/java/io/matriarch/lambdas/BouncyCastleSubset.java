@@ -34,13 +34,19 @@ final class BouncyCastleSubset extends Remapper {
     /** Replaces the library in the entries of a jar. */
     static void apply(Map<String, byte[]> entries) {
         BouncyCastleSubset subset = new BouncyCastleSubset();
-        entries.replaceAll((name, bytes) -> name.startsWith("io/matriarch/cli/") && name.endsWith(".class") && contains(bytes, ORIGINAL) ? subset.rewrite(bytes) : bytes);
+        entries.replaceAll((name, bytes) ->
+                name.startsWith("io/matriarch/cli/") && name.endsWith(".class") && contains(bytes, ORIGINAL)
+                        ? subset.rewrite(bytes)
+                        : bytes);
         while (!subset.pending.isEmpty()) {
             String name = subset.pending.remove() + ".class";
             entries.put(PREFIX + name, subset.rewrite(Objects.requireNonNull(entries.get(name), name)));
         }
-        entries.entrySet().removeIf(entry -> entry.getKey().matches("(META-INF/versions/\\d+/)?" + ORIGINAL + ".*|META-INF/BC\\w+\\.(SF|RSA|DSA)")
-                || (entry.getKey().matches("META-INF/(services|versions/\\d+/OSGI-INF)/.*") && contains(entry.getValue(), "org.bouncycastle.")));
+        entries.entrySet()
+                .removeIf(entry -> entry.getKey()
+                                .matches("(META-INF/versions/\\d+/)?" + ORIGINAL + ".*|META-INF/BC\\w+\\.(SF|RSA|DSA)")
+                        || (entry.getKey().matches("META-INF/(services|versions/\\d+/OSGI-INF)/.*")
+                                && contains(entry.getValue(), "org.bouncycastle.")));
     }
 
     @Override

@@ -35,10 +35,12 @@ class ModuleDependenciesTest {
     }
 
     @Test
-    void keys_usesTheJdkOnly() { mayUse("keys", "javax.crypto..", "javax.security.auth.x500.."); }
+    void keys_usesTheJdkOnly() {
+        mayUse("keys", "javax.crypto..", "javax.security.auth.x500..");
+    }
 
-@Test
-void core_usesWire() {
+    @Test
+    void core_usesWire() {
         mayUse("core", "io.matriarch.wire..");
     }
 
@@ -60,7 +62,8 @@ void core_usesWire() {
         mayUse(
                 "server",
                 "com.sun.management..",
-                "javax.crypto..", "io.matriarch.keys..",
+                "javax.crypto..",
+                "io.matriarch.keys..",
                 "javax.management..",
                 "javax.naming..",
                 "javax.net.ssl..",
@@ -77,7 +80,8 @@ void core_usesWire() {
         // Whoever has Micrometer or Jackson may use the class that needs it.
         mayUse(
                 "candidate",
-                "javax.security.auth.login..", "io.matriarch.keys..",
+                "javax.security.auth.login..",
+                "io.matriarch.keys..",
                 "org.apache.zookeeper..",
                 "io.micrometer..",
                 "com.fasterxml.jackson..");

@@ -52,7 +52,8 @@ class ToolDependenciesTest {
     @Test
     void console_usesTheAdminClientAndTheServersHttp() {
         mayUse(
-                "console", "io.matriarch.keys..",
+                "console",
+                "io.matriarch.keys..",
                 "io.matriarch.wire..",
                 "io.matriarch.core.port..",
                 "io.matriarch.sim..",
@@ -87,8 +88,8 @@ class ToolDependenciesTest {
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
                 "org.bouncycastle..",
-"javax.security..",
-"org.jline..",
+                "javax.security..",
+                "org.jline..",
                 "picocli..");
     }
 

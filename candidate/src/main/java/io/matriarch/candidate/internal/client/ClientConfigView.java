@@ -10,65 +10,75 @@ import org.jspecify.annotations.Nullable;
  * also selects the Netty socket, the types of the stores and {@link ClientKeyStores}. Writes go to the underlying settings.
  */
 public final class ClientConfigView extends ZKClientConfig {
-private final ZKClientConfig base;
-private final Map<String, @Nullable String> overrides;
+    private final ZKClientConfig base;
+    private final Map<String, @Nullable String> overrides;
 
-private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) { this.base = base; this.overrides = overrides; }
+    private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) {
+        this.base = base;
+        this.overrides = overrides;
+    }
 
-/** Returns the settings to pass to ZooKeeper's client. */
-public static ZKClientConfig forClient(ZKClientConfig settings) {
-return settings.getBoolean(SECURE_CLIENT) ? of(settings) : settings;
-}
+    /** Returns the settings to pass to ZooKeeper's client. */
+    public static ZKClientConfig forClient(ZKClientConfig settings) {
+        return settings.getBoolean(SECURE_CLIENT) ? of(settings) : settings;
+    }
 
-public static ClientConfigView of(ZKClientConfig settings) {
-return settings instanceof ClientConfigView view ? view : new ClientConfigView(settings, new HashMap<>());
-}
+    public static ClientConfigView of(ZKClientConfig settings) {
+        return settings instanceof ClientConfigView view ? view : new ClientConfigView(settings, new HashMap<>());
+    }
 
-/** Returns a view in which {@code key} has this value. Null hides the property. */
-public ClientConfigView with(String key, @Nullable String value) {
-Map<String, @Nullable String> changed = new HashMap<>(overrides);
-changed.put(key, value);
-return new ClientConfigView(base, changed);
-}
+    /** Returns a view in which {@code key} has this value. Null hides the property. */
+    public ClientConfigView with(String key, @Nullable String value) {
+        Map<String, @Nullable String> changed = new HashMap<>(overrides);
+        changed.put(key, value);
+        return new ClientConfigView(base, changed);
+    }
 
-/** Returns a property without the defaults that this view adds. */
-public @Nullable String configured(String key) {
-String value = overrides.containsKey(key) ? overrides.get(key) : base.getProperty(key);
-// Settings that were derived from another view must not use that view's stores.
-return ClientKeyStores.class.getName().equals(value) ? null : value;
-}
+    /** Returns a property without the defaults that this view adds. */
+    public @Nullable String configured(String key) {
+        String value = overrides.containsKey(key) ? overrides.get(key) : base.getProperty(key);
+        // Settings that were derived from another view must not use that view's stores.
+        return ClientKeyStores.class.getName().equals(value) ? null : value;
+    }
 
-@Override
-public @Nullable String getProperty(String key) {
-String value = configured(key);
-if (value != null) { return value; }
-return switch (key) {
-// Compat: the client's default socket ignores the TLS setting and would send plaintext.
-case ZOOKEEPER_CLIENT_CNXN_SOCKET -> getBoolean(SECURE_CLIENT) ? "org.apache.zookeeper.ClientCnxnSocketNetty" : null;
-case ClientKeyStores.KEYS + "type" -> ClientKeyStores.typeOf(this, ClientKeyStores.KEYS);
-case ClientKeyStores.TRUST + "type" -> ClientKeyStores.typeOf(this, ClientKeyStores.TRUST);
-case ClientKeyStores.SUPPLIER -> ClientKeyStores.supplierFor(this);
-default -> null;
-};
-}
+    @Override
+    public @Nullable String getProperty(String key) {
+        String value = configured(key);
+        if (value != null) {
+            return value;
+        }
+        return switch (key) {
+            // Compat: the client's default socket ignores the TLS setting and would send plaintext.
+            case ZOOKEEPER_CLIENT_CNXN_SOCKET ->
+                getBoolean(SECURE_CLIENT) ? "org.apache.zookeeper.ClientCnxnSocketNetty" : null;
+            case ClientKeyStores.KEYS + "type" -> ClientKeyStores.typeOf(this, ClientKeyStores.KEYS);
+            case ClientKeyStores.TRUST + "type" -> ClientKeyStores.typeOf(this, ClientKeyStores.TRUST);
+            case ClientKeyStores.SUPPLIER -> ClientKeyStores.supplierFor(this);
+            default -> null;
+        };
+    }
 
-@Override
-public String getProperty(String key, String defaultValue) {
-String value = getProperty(key);
-return value == null ? defaultValue : value;
-}
+    @Override
+    public String getProperty(String key, String defaultValue) {
+        String value = getProperty(key);
+        return value == null ? defaultValue : value;
+    }
 
-@Override
-public void setProperty(String key, String value) {
-// The constructor of the superclass copies the system properties before the field is set.
-if (base != null) { base.setProperty(key, value); }
-}
+    @Override
+    public void setProperty(String key, String value) {
+        // The constructor of the superclass copies the system properties before the field is set.
+        if (base != null) {
+            base.setProperty(key, value);
+        }
+    }
 
-@Override
-public boolean isSaslClientEnabled() {
-return overrides.containsKey(ENABLE_CLIENT_SASL_KEY) ? super.isSaslClientEnabled() : base.isSaslClientEnabled();
-}
+    @Override
+    public boolean isSaslClientEnabled() {
+        return overrides.containsKey(ENABLE_CLIENT_SASL_KEY) ? super.isSaslClientEnabled() : base.isSaslClientEnabled();
+    }
 
-@Override
-public @Nullable String getJaasConfKey() { return base.getJaasConfKey(); }
+    @Override
+    public @Nullable String getJaasConfKey() {
+        return base.getJaasConfKey();
+    }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings and credentials from which a session creates a ZooKeeper client for each session. */
 public final class ClientSettings {
-    
 
     /** The client's connect and read timeouts are fractions of the session timeout. Below this they are too short to connect. */
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -186,6 +184,8 @@ public final class ClientSettings {
                 client.getClientConfig().getBoolean(ZKClientConfig.SECURE_CLIENT));
     }
 
-/** Returns what another process needs to connect like {@code client}. */
-public ClientLogin loginOf(ZooKeeper client) { return new ClientLogin(client.getClientConfig(), List.copyOf(credentials)); }
+    /** Returns what another process needs to connect like {@code client}. */
+    public ClientLogin loginOf(ZooKeeper client) {
+        return new ClientLogin(client.getClientConfig(), List.copyOf(credentials));
+    }
 }

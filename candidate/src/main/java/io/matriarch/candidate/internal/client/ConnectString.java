@@ -100,10 +100,12 @@ public final class ConnectString {
         }
         try {
             connect(resolved).close();
-            String mismatch = new TlsDiagnosis(() -> connect(resolved), settings).sessionMismatch(named.getHostString());
+            String mismatch =
+                    new TlsDiagnosis(() -> connect(resolved), settings).sessionMismatch(named.getHostString());
             return mismatch != null
                     ? address + " has a " + mismatch
-                    : address + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)";
+                    : address
+                            + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {

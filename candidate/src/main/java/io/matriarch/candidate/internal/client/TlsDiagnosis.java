@@ -11,7 +11,6 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -70,11 +69,14 @@ public final class TlsDiagnosis {
 
     /** Like {@link #mismatch}, for a session of ZooKeeper's client. */
     public @Nullable String sessionMismatch(String host) throws IOException {
-        // Compat: the client looks up the name of an IP address for SASL, and then expects that name in the certificate.
+        // Compat: the client looks up the name of an IP address for SASL, and then expects that name in the
+        // certificate.
         boolean usesLookup = TlsHandshake.isWanted(settings) && settings.isSaslClientEnabled();
         String expected = usesLookup ? new InetSocketAddress(host, 0).getHostName() : host;
         String problem = mismatch(expected);
-        if (problem == null || expected.equals(host) || !WRONG_NAME.matcher(problem).find()) {
+        if (problem == null
+                || expected.equals(host)
+                || !WRONG_NAME.matcher(problem).find()) {
             return problem;
         }
         return problem + ". ZooKeeper's client expects that name because " + host
@@ -107,7 +109,8 @@ public final class TlsDiagnosis {
 
     /** Describes a failure in which one side has explicitly rejected the other, with the fix. Returns null for any other failure. */
     public static @Nullable String explain(IOException failure, String host, ZKClientConfig settings) {
-        String detail = String.valueOf(causes(failure).reduce(failure, (outer, inner) -> inner).getMessage());
+        String detail = String.valueOf(
+                causes(failure).reduce(failure, (outer, inner) -> inner).getMessage());
         if (causes(failure).anyMatch(CertificateException.class::isInstance)) {
             return "the server's certificate is not accepted by this client: " + rejection(failure, detail, host);
         } else if (detail.matches(".*fatal alert: (\\w*certificate\\w*|unknown_ca|decrypt_error).*")) {
@@ -123,7 +126,8 @@ public final class TlsDiagnosis {
             return "it does not name the host " + host + " (" + detail + "); use a name that it has, or reissue it";
         }
         boolean isOutdated = causes(failure)
-                .anyMatch(cause -> cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException);
+                .anyMatch(cause -> cause instanceof CertificateExpiredException
+                        || cause instanceof CertificateNotYetValidException);
         return isOutdated
                 ? "it is not valid now (" + detail + "); renew it, or correct the clock"
                 : "it is not trusted (" + detail + "); zookeeper.ssl.trustStore.location must contain the servers' CA";

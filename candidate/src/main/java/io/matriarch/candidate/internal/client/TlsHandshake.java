@@ -7,13 +7,11 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
-import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
 /** Starts TLS with the settings of ZooKeeper's client, and explains why a handshake failed. */
@@ -37,8 +35,9 @@ public final class TlsHandshake {
     /** Starts TLS on a connected socket. */
     public static SSLSocket over(Socket connected, String host, ZKClientConfig settings) throws IOException {
         try {
-            SSLSocket socket = (SSLSocket)
-                    ClientKeyStores.context(settings).getSocketFactory().createSocket(connected, host, connected.getPort(), true);
+            SSLSocket socket = (SSLSocket) ClientKeyStores.context(settings)
+                    .getSocketFactory()
+                    .createSocket(connected, host, connected.getPort(), true);
             try (ClientX509Util names = new ClientX509Util()) {
                 String protocols = settings.getProperty(names.getSslEnabledProtocolsProperty());
                 if (protocols != null) {
@@ -73,8 +72,6 @@ public final class TlsHandshake {
             throw new IOException("invalid TLS settings: " + e.getMessage(), e);
         }
     }
-
-    
 
     /** Tries a TLS handshake, and returns why it failed or null if it succeeded. */
     public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings) {

@@ -1,11 +1,8 @@
 package io.matriarch.candidate.internal.will;
 
+import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.client.ClientConfigView;
 import io.matriarch.candidate.internal.client.ClientLogin;
-import java.util.stream.IntStream;
-import org.apache.zookeeper.client.ZKClientConfig;
-
-import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.client.TlsHandshake;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,22 +16,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.StaticHostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Closes the sessions of dead processes: resumes each session with its password, then sends closeSession. */
 public final class SessionCloser {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final int PAUSE_MILLIS = 250;
-private static final int HEAD_START_MILLIS = 500;
+    private static final int HEAD_START_MILLIS = 500;
 
     private static final int WARM_UP_RUNS = 50;
 
     private static final int CONNECT_BYTES = 45;
     private static final int REQUEST_BYTES = 8;
-private static final int MAX_REPLY_BYTES = 1000;
+    private static final int MAX_REPLY_BYTES = 1000;
     private static final int CLOSE_SESSION = -11;
 
     private final Executor threads;
@@ -45,7 +44,9 @@ private static final int MAX_REPLY_BYTES = 1000;
 
     /** Creates a closer that connects with the TLS settings and credentials in {@code access}. */
     public SessionCloser(Executor threads, ClientLogin access, List<InetSocketAddress> servers) {
-this.threads = threads; this.access = access; this.servers = servers;
+        this.threads = threads;
+        this.access = access;
+        this.servers = servers;
     }
 
     /**
@@ -69,7 +70,13 @@ this.threads = threads; this.access = access; this.servers = servers;
             server.setDaemon(true);
             server.start();
             LastWill none = new LastWill(0, new byte[16], 1, List.of(), false);
-            SessionCloser closer = new SessionCloser(Runnable::run, new ClientLogin(ClientConfigView.of(new ZKClientConfig()).with(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false"), List.of()), List.of());
+            SessionCloser closer = new SessionCloser(
+                    Runnable::run,
+                    new ClientLogin(
+                            ClientConfigView.of(new ZKClientConfig())
+                                    .with(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false"),
+                            List.of()),
+                    List.of());
             for (int i = 0; i < WARM_UP_RUNS; i++) {
                 closer.closeAt(none, new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
             }
@@ -99,28 +106,39 @@ this.threads = threads; this.access = access; this.servers = servers;
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
         List<InetSocketAddress> targets = servers.isEmpty() ? will.servers() : servers;
         // A login takes several round trips, in which another server would take the session away.
-long headStartMillis = logsIn(will) ? HEAD_START_MILLIS : 0;
-List<CompletableFuture<Void>> attempts = IntStream.range(0, targets.size())
-.mapToObj(i -> CompletableFuture.runAsync(() -> closeWithRetries(will, targets.get(i), i * headStartMillis, endNanos, isAnswered), threads)).toList();
+        long headStartMillis = logsIn(will) ? HEAD_START_MILLIS : 0;
+        List<CompletableFuture<Void>> attempts = IntStream.range(0, targets.size())
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        () -> closeWithRetries(will, targets.get(i), i * headStartMillis, endNanos, isAnswered),
+                        threads))
+                .toList();
         var unused = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> isAnswered.complete(false));
         return isAnswered.join();
     }
 
-    private void closeWithRetries(LastWill will, InetSocketAddress server, long delayMillis, long endNanos, CompletableFuture<Boolean> isAnswered) {
-try {
-TimeUnit.MILLISECONDS.sleep(delayMillis);
-while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
-if (closeAt(will, server)) { isAnswered.complete(true); return; }
-TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-}
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-}
+    private void closeWithRetries(
+            LastWill will,
+            InetSocketAddress server,
+            long delayMillis,
+            long endNanos,
+            CompletableFuture<Boolean> isAnswered) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(delayMillis);
+            while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
+                if (closeAt(will, server)) {
+                    isAnswered.complete(true);
+                    return;
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
-
-
-/** Returns whether the server responded, which means that the session was closed or no longer existed. */
-private boolean closeAt(LastWill will, InetSocketAddress server) {
+    /** Returns whether the server responded, which means that the session was closed or no longer existed. */
+    private boolean closeAt(LastWill will, InetSocketAddress server) {
         try {
             if (logsIn(will)) {
                 return closeAuthenticated(will, server);
@@ -128,24 +146,28 @@ private boolean closeAt(LastWill will, InetSocketAddress server) {
             try (Socket socket = connect(will, server)) {
                 socket.getOutputStream().write(frames(will));
                 boolean isAnswered = socket.getInputStream().read() >= 0;
-awaitEnd(socket);
-return isAnswered;
+                awaitEnd(socket);
+                return isAnswered;
             }
         } catch (IOException e) {
             return false;
         }
     }
 
-    private boolean logsIn(LastWill will) { return access.authenticates() && will.isSecure() == access.isSecure(); }
+    private boolean logsIn(LastWill will) {
+        return access.authenticates() && will.isSecure() == access.isSecure();
+    }
 
-/** The server closes the connection after the session. Disconnecting earlier could cancel the request. */
-private static void awaitEnd(Socket socket) {
-try { var unused = socket.getInputStream().readNBytes(MAX_REPLY_BYTES); } catch (IOException e) {
-// The server has the request.
-}
-}
+    /** The server closes the connection after the session. Disconnecting earlier could cancel the request. */
+    private static void awaitEnd(Socket socket) {
+        try {
+            var unused = socket.getInputStream().readNBytes(MAX_REPLY_BYTES);
+        } catch (IOException e) {
+            // The server has the request.
+        }
+    }
 
-private Socket connect(LastWill will, InetSocketAddress server) throws IOException {
+    private Socket connect(LastWill will, InetSocketAddress server) throws IOException {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
@@ -172,7 +194,8 @@ private Socket connect(LastWill will, InetSocketAddress server) throws IOExcepti
                 will.sessionId(),
                 will.password(),
                 false,
-                new StaticHostProvider(List.of(server)), ClientConfigView.forClient(access.settings()));
+                new StaticHostProvider(List.of(server)),
+                ClientConfigView.forClient(access.settings()));
         try {
             access.authenticate(client);
             if (isThere.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {

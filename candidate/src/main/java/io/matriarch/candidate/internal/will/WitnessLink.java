@@ -1,7 +1,5 @@
 package io.matriarch.candidate.internal.will;
 
-import java.util.function.Function;
-
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import java.io.BufferedReader;
@@ -14,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,7 @@ final class WitnessLink implements Witness {
 
     private final Line line;
     private final Closeable end;
-private final Function<LastWill, String> format;
+    private final Function<LastWill, String> format;
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
@@ -38,7 +37,8 @@ private final Function<LastWill, String> format;
     }
 
     /** Creates a link. {@code end} disconnects from the witness without making it close the session. */
-    WitnessLink(Line line, Closeable end, Function<LastWill, String> format) { this.format = format;
+    WitnessLink(Line line, Closeable end, Function<LastWill, String> format) {
+        this.format = format;
         this.line = line;
         this.end = end;
     }

@@ -1,12 +1,11 @@
 package io.matriarch.candidate.internal.will;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
 import io.matriarch.candidate.internal.ContainerLifetime;
-import io.matriarch.candidate.internal.session.Session;
+import io.matriarch.candidate.internal.client.ClientLogin;
 import io.matriarch.candidate.internal.client.ClientSettings;
+import io.matriarch.candidate.internal.session.Session;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +42,8 @@ public final class WitnessSelector {
 
     /** Creates the keeper of the last wills for {@code session}. */
     public WillKeeper keeper(Session session, ClientSettings settings, Function<ZooKeeper, LastWill> wills) {
-return new WillKeeper(session, owner -> sources(session.userThreads(), () -> settings.loginOf(owner)), wills, listener);
+        return new WillKeeper(
+                session, owner -> sources(session.userThreads(), () -> settings.loginOf(owner)), wills, listener);
     }
 
     /** Returns the sources that are currently available, in order of preference. */

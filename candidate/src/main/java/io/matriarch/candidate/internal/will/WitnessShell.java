@@ -1,9 +1,7 @@
 package io.matriarch.candidate.internal.will;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-import java.util.function.Supplier;
-
 import io.matriarch.candidate.Witness;
+import io.matriarch.candidate.internal.client.ClientLogin;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -58,7 +57,8 @@ final class WitnessShell {
                             input.write(text);
                             input.flush();
                         },
-                        process::destroyForcibly, will -> WillExecutor.linesFor(will, login.get()));
+                        process::destroyForcibly,
+                        will -> WillExecutor.linesFor(will, login.get()));
                 started.complete(link);
                 link.listen(process.getInputStream());
             } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -1,7 +1,6 @@
 package io.matriarch.candidate.internal.will;
 
 import io.matriarch.candidate.LastWill;
-
 import io.matriarch.candidate.Witness;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

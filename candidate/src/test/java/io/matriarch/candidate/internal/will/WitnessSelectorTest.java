@@ -1,7 +1,5 @@
 package io.matriarch.candidate.internal.will;
 
-import io.matriarch.candidate.internal.client.ClientLogin;
-
 import static io.matriarch.harness.await.Await.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.candidate.ApacheServer;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Witness;
+import io.matriarch.candidate.internal.client.ClientLogin;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
 import io.matriarch.junit.VerifyTier;
 import java.io.BufferedReader;

@@ -1,5 +1,6 @@
 package io.matriarch.cli.provision.directory;
 
+import io.matriarch.cli.provision.directory.Inventory.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.matriarch.cli.provision.directory.Inventory.Rotation;
 /** The certificate authority for servers or for clients. It has two generations during a rotation. */
 final class Authority {
     static final String SERVERS = "servers";
@@ -32,7 +32,10 @@ final class Authority {
         for (String kind : List.of(SERVERS, CLIENTS)) {
             Path file = file(root, kind, generation);
             if (!Files.exists(file)) {
-                PrivateFiles.write(file, CertifiedKey.authority("Matriarch " + blueprint.id() + " " + kind + " CA " + generation).pem());
+                PrivateFiles.write(
+                        file,
+                        CertifiedKey.authority("Matriarch " + blueprint.id() + " " + kind + " CA " + generation)
+                                .pem());
             }
         }
     }
@@ -40,7 +43,9 @@ final class Authority {
     /** Returns the files of the trusted generations, oldest first. */
     static List<Path> files(Path root, String kind, Inventory inventory) {
         Path current = file(root, kind, inventory.generation());
-        return inventory.rotation() == Rotation.NONE ? List.of(current) : List.of(current, file(root, kind, inventory.generation() + 1));
+        return inventory.rotation() == Rotation.NONE
+                ? List.of(current)
+                : List.of(current, file(root, kind, inventory.generation() + 1));
     }
 
     static Path file(Path root, String kind, int generation) {
@@ -57,10 +62,17 @@ final class Authority {
 
     /** Makes sure that {@code file} has a certificate from the generation that is due. A client has no {@code hosts}. */
     void writeKeyStore(Path file, String name, List<String> hosts) throws GeneralSecurityException, IOException {
-        boolean isNextDue = inventory.rotation() == Rotation.SERVERS_ISSUED || (inventory.rotation() == Rotation.CLIENTS_ISSUED && hosts.isEmpty());
+        boolean isNextDue = inventory.rotation() == Rotation.SERVERS_ISSUED
+                || (inventory.rotation() == Rotation.CLIENTS_ISSUED && hosts.isEmpty());
         CertifiedKey issuer = generations.get(isNextDue ? 1 : 0);
         if (renews || !Files.exists(file) || !issuer.hasIssued(CertifiedKey.read(file), name)) {
-            PrivateFiles.write(file, issuer.issue(name, hosts, Duration.ofMillis(inventory.blueprint().validMillis())).pem());
+            PrivateFiles.write(
+                    file,
+                    issuer.issue(
+                                    name,
+                                    hosts,
+                                    Duration.ofMillis(inventory.blueprint().validMillis()))
+                            .pem());
         }
     }
 }

@@ -15,23 +15,36 @@ import org.jspecify.annotations.Nullable;
  * @param altNames further names in each server's certificate
  * @param settings further lines of zoo.cfg
  */
-public record Blueprint(String id, boolean tls, int clientPort, int quorumPort, int electionPort, int adminPort,
-        @Nullable String prefix, @Nullable String dataDir, List<String> altNames, List<String> settings, long validMillis) {
+public record Blueprint(
+        String id,
+        boolean tls,
+        int clientPort,
+        int quorumPort,
+        int electionPort,
+        int adminPort,
+        @Nullable String prefix,
+        @Nullable String dataDir,
+        List<String> altNames,
+        List<String> settings,
+        long validMillis) {
 
     /** Throws IllegalArgumentException if a value is invalid. */
     public Blueprint {
         List<Integer> ports = List.of(clientPort, quorumPort, electionPort, adminPort);
         ports.forEach(port -> Address.port(port.toString()));
         if (Set.copyOf(ports).size() < ports.size()) {
-            throw new IllegalArgumentException("the client, quorum, election and admin ports must differ, but are " + ports);
+            throw new IllegalArgumentException(
+                    "the client, quorum, election and admin ports must differ, but are " + ports);
         }
         requireAbsolute("--prefix", prefix);
         requireAbsolute("--data-dir", dataDir);
         for (String setting : settings) {
             if (!setting.matches("[\\w.-]+=\\P{Cntrl}*")) {
                 throw new IllegalArgumentException("--set '" + setting + "' must have the form KEY=VALUE");
-            } else if (setting.matches("((server|group|weight)\\.\\d+|dynamicConfigFile|dataDir|secureClientPort|admin\\.serverPort)=.*")) {
-                throw new IllegalArgumentException("--set '" + setting + "': init derives this key from its hosts and options");
+            } else if (setting.matches(
+                    "((server|group|weight)\\.\\d+|dynamicConfigFile|dataDir|secureClientPort|admin\\.serverPort)=.*")) {
+                throw new IllegalArgumentException(
+                        "--set '" + setting + "': init derives this key from its hosts and options");
             }
         }
         if (validMillis < TimeUnit.HOURS.toMillis(1)) {
@@ -56,7 +69,9 @@ public record Blueprint(String id, boolean tls, int clientPort, int quorumPort, 
     }
 
     String dataDirOn(String host) {
-        return dataDir != null ? dataDir.replace("{host}", host) : prefix == null ? "/var/lib/matriarch" : prefixOn(host) + "/data";
+        return dataDir != null
+                ? dataDir.replace("{host}", host)
+                : prefix == null ? "/var/lib/matriarch" : prefixOn(host) + "/data";
     }
 
     public Address clientAddress(String host) {

@@ -1,5 +1,7 @@
 package io.matriarch.cli.provision.directory;
 
+import io.matriarch.cli.provision.directory.Inventory.App;
+import io.matriarch.cli.provision.directory.Inventory.Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Server;
 /** Issues and lists the certificates of an {@link EnsembleDirectory} with TLS. */
 public final class Certificates {
     private final EnsembleDirectory directory;
@@ -80,7 +80,9 @@ public final class Certificates {
     }
 
     private List<Path> observerFiles() {
-        return List.of(directory.admin().resolve(ClientFiles.QUORUM_KEY), directory.backup().resolve(ClientFiles.QUORUM_KEY));
+        return List.of(
+                directory.admin().resolve(ClientFiles.QUORUM_KEY),
+                directory.backup().resolve(ClientFiles.QUORUM_KEY));
     }
 
     public IssuedCertificate of(Server server) throws IOException {
@@ -88,7 +90,10 @@ public final class Certificates {
     }
 
     public List<IssuedCertificate> ofClients() throws IOException {
-        return read(Stream.concat(clientNames().keySet().stream().map(client -> client.resolve(ClientFiles.KEY)), observerFiles().stream()).toList());
+        return read(Stream.concat(
+                        clientNames().keySet().stream().map(client -> client.resolve(ClientFiles.KEY)),
+                        observerFiles().stream())
+                .toList());
     }
 
     public List<IssuedCertificate> serverAuthorities() throws IOException {

@@ -7,21 +7,19 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
-
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.KeyFactory;
-import java.security.spec.ECGenParameterSpec;
-import java.util.Date;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -36,8 +34,8 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
 import org.bouncycastle.util.io.pem.PemWriter;
+
 /** A P-256 key with its certificate. Both are in one PEM file, so that a renewal replaces them together. */
 record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
@@ -50,26 +48,35 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     /** Creates a self-signed authority that cannot have intermediates. */
     static CertifiedKey authority(String name) throws GeneralSecurityException, IOException {
         KeyPair pair = generate();
-        X509v3CertificateBuilder builder = builder(subject(name), name, pair, Instant.now().plus(AUTHORITY_VALIDITY))
+        X509v3CertificateBuilder builder = builder(
+                        subject(name), name, pair, Instant.now().plus(AUTHORITY_VALIDITY))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new CertifiedKey(pair.getPrivate(), sign(builder, pair.getPrivate()));
     }
 
     /** Issues a certificate for a new key. Without {@code hosts}, it is valid only for a client. */
-    CertifiedKey issue(String name, List<String> hosts, Duration validity) throws GeneralSecurityException, IOException {
+    CertifiedKey issue(String name, List<String> hosts, Duration validity)
+            throws GeneralSecurityException, IOException {
         KeyPair pair = generate();
-        Instant expiry = Collections.min(List.of(Instant.now().plus(validity), certificate.getNotAfter().toInstant()));
-        KeyPurposeId[] purposes = hosts.isEmpty() ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
+        Instant expiry = Collections.min(
+                List.of(Instant.now().plus(validity), certificate.getNotAfter().toInstant()));
+        KeyPurposeId[] purposes = hosts.isEmpty()
+                ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                 : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
         X509v3CertificateBuilder builder = builder(certificate.getSubjectX500Principal(), name, pair, expiry)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
-                .addExtension(Extension.authorityKeyIdentifier, false, new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
+                .addExtension(
+                        Extension.authorityKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
         if (!hosts.isEmpty()) {
-            GeneralName[] names = hosts.stream().distinct()
-                    .map(host -> new GeneralName(HostNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+            GeneralName[] names = hosts.stream()
+                    .distinct()
+                    .map(host -> new GeneralName(
+                            HostNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
                     .toArray(GeneralName[]::new);
             builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
         }
@@ -96,7 +103,8 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
             }
             throw new IOException("it has no private key");
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(file + " is damaged (" + e.getMessage() + "). Restore it from your copy of the directory.", e);
+            throw new IOException(
+                    file + " is damaged (" + e.getMessage() + "). Restore it from your copy of the directory.", e);
         }
     }
 
@@ -126,15 +134,26 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
         return generator.generateKeyPair();
     }
 
-    private static X509v3CertificateBuilder builder(X500Principal issuer, String name, KeyPair pair, Instant expiry) throws GeneralSecurityException, IOException {
-        return new JcaX509v3CertificateBuilder(issuer, new BigInteger(127, RANDOM).add(BigInteger.ONE), Date.from(Instant.now().minus(CLOCK_SKEW)),
-                        Date.from(expiry), subject(name), pair.getPublic())
-                .addExtension(Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+    private static X509v3CertificateBuilder builder(X500Principal issuer, String name, KeyPair pair, Instant expiry)
+            throws GeneralSecurityException, IOException {
+        return new JcaX509v3CertificateBuilder(
+                        issuer,
+                        new BigInteger(127, RANDOM).add(BigInteger.ONE),
+                        Date.from(Instant.now().minus(CLOCK_SKEW)),
+                        Date.from(expiry),
+                        subject(name),
+                        pair.getPublic())
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
     }
 
-    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer) throws GeneralSecurityException {
+    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer)
+            throws GeneralSecurityException {
         try {
-            return new JcaX509CertificateConverter().getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
+            return new JcaX509CertificateConverter()
+                    .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException(e);
         }

@@ -1,5 +1,8 @@
 package io.matriarch.cli.provision.directory;
 
+import static io.matriarch.cli.provision.directory.PrivateFiles.property;
+
+import io.matriarch.cli.provision.directory.Inventory.App;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,10 +15,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-
-import static io.matriarch.cli.provision.directory.PrivateFiles.property;
-import io.matriarch.cli.provision.directory.Inventory.App;
 import org.apache.zookeeper.data.Id;
+
 /** Writes the settings of the administrator, the backup and the applications. Without TLS, passwords replace the certificates. */
 final class ClientFiles {
     static final String ADMIN = "admin";
@@ -34,9 +35,9 @@ final class ClientFiles {
     private static final String CREATOR_ACL = "auth::cdrwa";
 
     /** Compat: unless SASL is disabled, ZooKeeper's client expects the reverse DNS name of an IP address in the certificate. */
-private static final String SASL = "zookeeper.sasl.client";
+    private static final String SASL = "zookeeper.sasl.client";
 
-private final boolean isTls;
+    private final boolean isTls;
     private final String servers;
 
     ClientFiles(Inventory inventory) {
@@ -46,7 +47,9 @@ private final boolean isTls;
 
     void writeAdmin(Path directory) throws IOException {
         // Without a default ACL, every application could change the administrator's znodes.
-        writeContext(directory, "The administrator, who bypasses all ACLs.",
+        writeContext(
+                directory,
+                "The administrator, who bypasses all ACLs.",
                 isTls ? property("matriarch.acl", CREATOR_ACL) + observer() : password(directory, ADMIN));
     }
 
@@ -55,24 +58,41 @@ private final boolean isTls;
     }
 
     void writeLocal(Path directory) throws IOException {
-        writeContext(directory, "An identity without rights, for zkServer.sh status and other checks on this host.", "");
+        writeContext(
+                directory, "An identity without rights, for zkServer.sh status and other checks on this host.", "");
     }
 
     void writeApp(Path directory, App app) throws IOException {
-        writeContext(directory, "The application " + app.name() + ", for elect, sidecar, leader and shell.",
+        writeContext(
+                directory,
+                "The application " + app.name() + ", for elect, sidecar, leader and shell.",
                 property("matriarch.acl", CREATOR_ACL) + (isTls ? "" : password(directory, app.name())));
-        String installed = Objects.requireNonNullElse(app.installDir(), directory.toAbsolutePath().normalize().toString()) + "/";
-        String starter = "# For the Spring Boot starter: spring.config.import=file:" + installed + "application.properties\n"
+        String installed = Objects.requireNonNullElse(
+                        app.installDir(), directory.toAbsolutePath().normalize().toString())
+                + "/";
+        String starter = "# For the Spring Boot starter: spring.config.import=file:" + installed
+                + "application.properties\n"
                 + property("matriarch.candidate.servers", servers + app.path())
                 + property("matriarch.candidate.path", "/leader")
                 + property("matriarch.candidate.acl", CREATOR_ACL)
-                + (isTls ? property("matriarch.candidate.ssl.key-store", installed + KEY) + property("matriarch.candidate.ssl.trust-store", installed + TRUST) + property("matriarch.candidate.client-properties." + SASL, false)
-                        : property("matriarch.candidate.auth.credentials", PrivateFiles.read(directory.resolve(PASSWORD)).strip()));
-        PrivateFiles.update(directory.resolve("application.properties"), starter, "matriarch.candidate.(servers|ssl.(key|trust)-store)");
+                + (isTls
+                        ? property("matriarch.candidate.ssl.key-store", installed + KEY)
+                                + property("matriarch.candidate.ssl.trust-store", installed + TRUST)
+                                + property("matriarch.candidate.client-properties." + SASL, false)
+                        : property(
+                                "matriarch.candidate.auth.credentials",
+                                PrivateFiles.read(directory.resolve(PASSWORD)).strip()));
+        PrivateFiles.update(
+                directory.resolve("application.properties"),
+                starter,
+                "matriarch.candidate.(servers|ssl.(key|trust)-store)");
         if (isTls) {
-            String client = "# For ZKClientConfig. ACLs are not inherited, so create znodes with ZooDefs.Ids.CREATOR_ALL_ACL.\n"
-                    + property("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty") + tls(installed);
-            PrivateFiles.update(directory.resolve("client.properties"), client, "zookeeper.ssl.(key|trust)Store.location");
+            String client =
+                    "# For ZKClientConfig. ACLs are not inherited, so create znodes with ZooDefs.Ids.CREATOR_ALL_ACL.\n"
+                            + property("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty")
+                            + tls(installed);
+            PrivateFiles.update(
+                    directory.resolve("client.properties"), client, "zookeeper.ssl.(key|trust)Store.location");
         }
     }
 
@@ -83,25 +103,37 @@ private final boolean isTls;
         }
         createPassword(directory, name);
         try {
-            byte[] secret = PrivateFiles.read(directory.resolve(PASSWORD)).strip().getBytes(StandardCharsets.UTF_8);
-            return new Id("digest", name + ":" + Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(secret)));
+            byte[] secret =
+                    PrivateFiles.read(directory.resolve(PASSWORD)).strip().getBytes(StandardCharsets.UTF_8);
+            return new Id(
+                    "digest",
+                    name + ":"
+                            + Base64.getEncoder()
+                                    .encodeToString(
+                                            MessageDigest.getInstance("SHA-1").digest(secret)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private void writeContext(Path directory, String comment, String more) throws IOException {
-        PrivateFiles.update(directory.resolve(CONTEXT), "# " + comment + "\n" + property("matriarch.servers", servers) + (isTls ? tls("") : "") + more, "matriarch.servers");
+        PrivateFiles.update(
+                directory.resolve(CONTEXT),
+                "# " + comment + "\n" + property("matriarch.servers", servers) + (isTls ? tls("") : "") + more,
+                "matriarch.servers");
     }
 
     private static String tls(String directory) {
-        return property("zookeeper.client.secure", true) + property("zookeeper.ssl.keyStore.location", directory + KEY)
-                + property("zookeeper.ssl.trustStore.location", directory + TRUST) + property(SASL, false);
+        return property("zookeeper.client.secure", true)
+                + property("zookeeper.ssl.keyStore.location", directory + KEY)
+                + property("zookeeper.ssl.trustStore.location", directory + TRUST)
+                + property(SASL, false);
     }
 
     private static String observer() {
         return "# backup and ensemble verify join the leader as an observer.\n" + property("sslQuorum", true)
-                + property("ssl.quorum.keyStore.location", QUORUM_KEY) + property("ssl.quorum.trustStore.location", TRUST);
+                + property("ssl.quorum.keyStore.location", QUORUM_KEY)
+                + property("ssl.quorum.trustStore.location", TRUST);
     }
 
     private static String password(Path directory, String name) throws IOException {
@@ -113,7 +145,8 @@ private final boolean isTls;
         if (!Files.exists(directory.resolve(PASSWORD))) {
             byte[] secret = new byte[20];
             new SecureRandom().nextBytes(secret);
-            PrivateFiles.write(directory.resolve(PASSWORD), name + ":" + HexFormat.of().formatHex(secret) + "\n");
+            PrivateFiles.write(
+                    directory.resolve(PASSWORD), name + ":" + HexFormat.of().formatHex(secret) + "\n");
         }
     }
 }

@@ -1,8 +1,12 @@
 package io.matriarch.cli.provision.directory;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.cli.provision.directory.Inventory.App;
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.storage.RealFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,12 +18,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
-
-import io.matriarch.cli.provision.directory.Inventory.App;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Server;
 import org.apache.zookeeper.data.Id;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+
 /**
  * An open and locked ensemble directory. A change stores the {@link Inventory} first, and then derives the other files from it. Opening
  * the directory derives them too, which completes an interrupted change.
@@ -37,18 +37,17 @@ public final class EnsembleDirectory implements Closeable {
         this.inventory = inventory;
     }
 
-    
-
     public static boolean existsAt(Path root) {
         return Files.exists(root.resolve(INVENTORY));
     }
 
     /** Creates the whole directory or nothing. {@code root} must not exist. Returns warnings about the settings. */
- public static List<String> create(Path root, Inventory inventory) throws IOException {
+    public static List<String> create(Path root, Inventory inventory) throws IOException {
         Path target = root.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(root + " already exists, and init never overwrites files. "
-                    + (existsAt(root) ? "Continue with 'matriarch deploy', or name" : "Name") + " a new directory with --dir.");
+                    + (existsAt(root) ? "Continue with 'matriarch deploy', or name" : "Name")
+                    + " a new directory with --dir.");
         }
         Path parent = Objects.requireNonNull(target.getParent());
         if (!Files.isDirectory(parent)) {
@@ -56,16 +55,17 @@ public final class EnsembleDirectory implements Closeable {
         }
         Path temporary = Files.createTempDirectory(parent, ".matriarch-init-");
         try (EnsembleDirectory draft = new EnsembleDirectory(temporary, lock(temporary), inventory)) {
-            PrivateFiles.write(temporary.resolve(".gitignore"), "# This directory has private keys and passwords.\n*\n");
+            PrivateFiles.write(
+                    temporary.resolve(".gitignore"), "# This directory has private keys and passwords.\n*\n");
             if (inventory.blueprint().tls()) {
                 new Certificates(draft).createAuthorities(inventory.generation());
             }
             draft.save(inventory);
             Server first = inventory.members().get(0);
-List<String> warnings = new HostFiles(inventory, first).checkSettings(draft.of(first));
+            List<String> warnings = new HostFiles(inventory, first).checkSettings(draft.of(first));
             Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
             new RealFileSystem().forceDirectory(parent.toString());
-return warnings;
+            return warnings;
         } finally {
             PrivateFiles.deleteTree(temporary);
         }
@@ -84,7 +84,8 @@ return warnings;
     }
 
     private static FileChannel lock(Path root) throws IOException {
-        FileChannel channel = FileChannel.open(root.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel =
+                FileChannel.open(root.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (channel.tryLock() == null) {
             channel.close();
             throw new IOException("another command is using " + root + "; wait until it has finished");
@@ -93,21 +94,30 @@ return warnings;
     }
 
     private static Inventory read(Path file) throws IOException {
-        JsonMapper mapper = JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+        JsonMapper mapper = JsonMapper.builder()
+                .enable(
+                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
         try {
             JsonNode tree = mapper.readTree(PrivateFiles.read(file));
             if (tree.path("format").asInt() != Inventory.FORMAT) {
-                throw new IOException(file + " does not have format " + Inventory.FORMAT + ". Restore it, or use the release that wrote it.");
+                throw new IOException(file + " does not have format " + Inventory.FORMAT
+                        + ". Restore it, or use the release that wrote it.");
             }
             return mapper.treeToValue(tree, Inventory.class);
         } catch (JacksonException e) {
-            String problem = e.getCause() instanceof IllegalArgumentException invalid ? invalid.getMessage() : e.getOriginalMessage();
+            String problem = e.getCause() instanceof IllegalArgumentException invalid
+                    ? invalid.getMessage()
+                    : e.getOriginalMessage();
             throw new IOException(file + " is invalid: " + problem + ". Correct or restore it.", e);
         }
     }
 
     public void save(Inventory changed) throws IOException {
-        PrivateFiles.write(root.resolve(INVENTORY), new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(changed) + "\n");
+        PrivateFiles.write(
+                root.resolve(INVENTORY),
+                new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(changed) + "\n");
         inventory = changed;
         derive();
     }
@@ -134,25 +144,45 @@ return warnings;
     }
 
     List<Server> hosted() {
-        return inventory.servers().stream().filter(server -> server.role() != Role.REMOVED).toList();
+        return inventory.servers().stream()
+                .filter(server -> server.role() != Role.REMOVED)
+                .toList();
     }
 
-    public Inventory inventory() { return inventory; }
+    public Inventory inventory() {
+        return inventory;
+    }
 
-    public Path root() { return root; }
+    public Path root() {
+        return root;
+    }
 
-    public Path admin() { return root.resolve(ClientFiles.ADMIN); }
+    public Path admin() {
+        return root.resolve(ClientFiles.ADMIN);
+    }
 
-    public Path backup() { return root.resolve(ClientFiles.BACKUP); }
+    public Path backup() {
+        return root.resolve(ClientFiles.BACKUP);
+    }
 
-    public Path of(Server server) { return root.resolve("hosts").resolve(server.host()); }
+    public Path of(Server server) {
+        return root.resolve("hosts").resolve(server.host());
+    }
 
-    public Path of(App app) { return root.resolve("apps").resolve(app.name()); }
+    public Path of(App app) {
+        return root.resolve("apps").resolve(app.name());
+    }
 
-    public Id adminIdentity() throws IOException { return new ClientFiles(inventory).identity(admin(), ClientFiles.ADMIN); }
+    public Id adminIdentity() throws IOException {
+        return new ClientFiles(inventory).identity(admin(), ClientFiles.ADMIN);
+    }
 
-    public Id identity(App app) throws IOException { return new ClientFiles(inventory).identity(of(app), app.name()); }
+    public Id identity(App app) throws IOException {
+        return new ClientFiles(inventory).identity(of(app), app.name());
+    }
 
     @Override
-    public void close() throws IOException { lock.close(); }
+    public void close() throws IOException {
+        lock.close();
+    }
 }

@@ -1,5 +1,9 @@
 package io.matriarch.cli.provision.directory;
 
+import static io.matriarch.cli.provision.directory.PrivateFiles.property;
+
+import io.matriarch.cli.provision.directory.Inventory.Role;
+import io.matriarch.cli.provision.directory.Inventory.Server;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.wire.text.ShellWords;
@@ -15,9 +19,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import static io.matriarch.cli.provision.directory.PrivateFiles.property;
-import io.matriarch.cli.provision.directory.Inventory.Role;
-import io.matriarch.cli.provision.directory.Inventory.Server;
 /** Writes one host's zoo.cfg and myid, and the script that installs them. */
 final class HostFiles {
     static final String KEY = "server.pem";
@@ -42,12 +43,18 @@ final class HostFiles {
         } else {
             PrivateFiles.write(directory.resolve("initialize"), "");
         }
-        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s".formatted(ShellWords.quoted(blueprint.id()), server.id(),
-                ShellWords.quoted(blueprint.prefixOn(server.host())), ShellWords.quoted(blueprint.configDirOn(server.host())),
-                ShellWords.quoted(blueprint.dataDirOn(server.host())));
+        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s"
+                .formatted(
+                        ShellWords.quoted(blueprint.id()),
+                        server.id(),
+                        ShellWords.quoted(blueprint.prefixOn(server.host())),
+                        ShellWords.quoted(blueprint.configDirOn(server.host())),
+                        ShellWords.quoted(blueprint.dataDirOn(server.host())));
         try (InputStream script = Objects.requireNonNull(HostFiles.class.getResourceAsStream("setup.sh"))) {
-            PrivateFiles.write(directory.resolve("setup"), new String(script.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("ensemble='' id='' prefix='' conf='' data=''", variables));
+            PrivateFiles.write(
+                    directory.resolve("setup"),
+                    new String(script.readAllBytes(), StandardCharsets.UTF_8)
+                            .replace("ensemble='' id='' prefix='' conf='' data=''", variables));
         }
         Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
     }
@@ -60,10 +67,13 @@ final class HostFiles {
         Path file = directory.resolve("check.cfg");
         UnaryOperator<String> escaped = path -> property("", path).strip();
         String local = escaped.apply(directory.toString());
-        PrivateFiles.write(file, PrivateFiles.read(directory.resolve("zoo.cfg"))
-                .replace("dataDir" + escaped.apply(blueprint.dataDirOn(server.host())), "dataDir" + local)
-                .replace(escaped.apply(blueprint.configDirOn(server.host())), local));
-        UnaryOperator<String> renamed = message -> message.replaceAll(Pattern.quote(file.toString()) + "(:\\d+|,? line \\d+)?", "--set");
+        PrivateFiles.write(
+                file,
+                PrivateFiles.read(directory.resolve("zoo.cfg"))
+                        .replace("dataDir" + escaped.apply(blueprint.dataDirOn(server.host())), "dataDir" + local)
+                        .replace(escaped.apply(blueprint.configDirOn(server.host())), local));
+        UnaryOperator<String> renamed =
+                message -> message.replaceAll(Pattern.quote(file.toString()) + "(:\\d+|,? line \\d+)?", "--set");
         try {
             return ToolConfig.server(file).warnings().stream().map(renamed).toList();
         } catch (ConfigException e) {
@@ -84,7 +94,8 @@ final class HostFiles {
                 syncLimit=5
                 4lw.commands.whitelist=srvr,mntr,ruok,isro,conf,jrnl,peer
 
-                """ + ports() + "\n" + (blueprint.tls() ? tls(superuser) : property("DigestAuthenticationProvider.superDigest", superuser));
+                """ + ports() + "\n"
+                + (blueprint.tls() ? tls(superuser) : property("DigestAuthenticationProvider.superDigest", superuser));
         StringBuilder rest = new StringBuilder("\n");
         for (String setting : blueprint.settings()) {
             String[] parts = setting.split("=", 2);
@@ -93,17 +104,21 @@ final class HostFiles {
         }
         rest.append("# Change the members with \"matriarch member\". The server moves their lines to another file.\n")
                 .append("reconfigEnabled=true\nstandaloneEnabled=false\n");
-        Stream.concat(inventory.members().stream(), Stream.of(server)).distinct()
-                .forEach(member -> rest.append(property("server." + member.id(), inventory.line(member, member.role() == Role.VOTER).text())));
+        Stream.concat(inventory.members().stream(), Stream.of(server))
+                .distinct()
+                .forEach(member -> rest.append(property(
+                        "server." + member.id(),
+                        inventory.line(member, member.role() == Role.VOTER).text())));
         return text + rest;
     }
 
     private String ports() {
         String client = blueprint.tls() ? "secureClientPort" : "clientPort";
         String ports = property(client, blueprint.clientPort()) + property("admin.serverPort", blueprint.adminPort());
-        return ports + (HostNames.isLoopback(server.host())
-                ? property(client + "Address", server.host()) + property("admin.serverAddress", server.host())
-                : "# On the host itself, its name may resolve to a loopback or NAT address.\nquorumListenOnAllIPs=true\n");
+        return ports
+                + (HostNames.isLoopback(server.host())
+                        ? property(client + "Address", server.host()) + property("admin.serverAddress", server.host())
+                        : "# On the host itself, its name may resolve to a loopback or NAT address.\nquorumListenOnAllIPs=true\n");
     }
 
     private String tls(String superuser) {

@@ -2,8 +2,8 @@ package io.matriarch.cli.provision.directory;
 
 import io.matriarch.admin.connection.Address;
 import java.util.Locale;
-
 import org.bouncycastle.util.IPAddress;
+
 /** Validates hosts, which become parts of file names, certificates and commands. */
 public final class HostNames {
     private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
@@ -13,10 +13,12 @@ public final class HostNames {
     /** Returns the host in lower case, or throws IllegalArgumentException. */
     public static String parse(String text) {
         String host = Address.unbracketed(text).toLowerCase(Locale.ROOT);
-        boolean isName = host.length() <= 253 && host.matches(LABEL + "(\\." + LABEL + ")*") && !host.matches("[0-9.]+");
+        boolean isName =
+                host.length() <= 253 && host.matches(LABEL + "(\\." + LABEL + ")*") && !host.matches("[0-9.]+");
         if (!(isName || isAddress(host)) || host.matches("[0.:]+")) {
-            throw new IllegalArgumentException("'" + text + "' is not a host: expected one name or IP address without a user or port,"
-                    + " such as zk1.example.com");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a host: expected one name or IP address without a user or port,"
+                            + " such as zk1.example.com");
         }
         return host;
     }

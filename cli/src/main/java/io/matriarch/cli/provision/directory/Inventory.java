@@ -1,6 +1,8 @@
 package io.matriarch.cli.provision.directory;
 
 import io.matriarch.admin.connection.Address;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.wire.ServerId;
 import java.util.ArrayList;
@@ -15,16 +17,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-import io.matriarch.core.quorum.Member;
-import io.matriarch.core.quorum.Configuration;
 /**
  * The contents of {@code ensemble.json}. The running ensemble decides who is a member, and {@link #servers} follows it.
  *
  * @param founded whether the ensemble has served; from then on, empty servers may not form a new one
  * @param generation the number of the current authorities
  */
-public record Inventory(int format, Blueprint blueprint, Transport transport, boolean founded, int generation, Rotation rotation,
-        List<Server> servers, List<App> apps) {
+public record Inventory(
+        int format,
+        Blueprint blueprint,
+        Transport transport,
+        boolean founded,
+        int generation,
+        Rotation rotation,
+        List<Server> servers,
+        List<App> apps) {
     static final int FORMAT = 1;
 
     /** Throws IllegalArgumentException if the hosts cannot form one ensemble. */
@@ -32,11 +39,13 @@ public record Inventory(int format, Blueprint blueprint, Transport transport, bo
         Set<String> hosts = new HashSet<>();
         for (Server server : servers) {
             if (server.role() != Role.REMOVED && !hosts.add(server.host())) {
-                throw new IllegalArgumentException(server.host() + " is listed twice: each server needs its own host or address");
+                throw new IllegalArgumentException(
+                        server.host() + " is listed twice: each server needs its own host or address");
             }
         }
         if (hosts.stream().map(HostNames::isLoopback).distinct().count() > 1) {
-            throw new IllegalArgumentException("servers on other hosts cannot reach a loopback address: " + new TreeSet<>(hosts));
+            throw new IllegalArgumentException(
+                    "servers on other hosts cannot reach a loopback address: " + new TreeSet<>(hosts));
         }
     }
 
@@ -63,7 +72,12 @@ public record Inventory(int format, Blueprint blueprint, Transport transport, bo
     }
 
     /** A removed server stays listed, so that its ID is never used again. */
-    public enum Role { JOINING, OBSERVER, VOTER, REMOVED }
+    public enum Role {
+        JOINING,
+        OBSERVER,
+        VOTER,
+        REMOVED
+    }
 
     /** One past, present or future member. */
     public record Server(long id, String host, Role role) {
@@ -80,8 +94,9 @@ public record Inventory(int format, Blueprint blueprint, Transport transport, bo
     public record App(String name, String path, @Nullable String installDir) {
         public App {
             if (!name.matches("[a-z0-9][a-z0-9._-]{0,63}")) {
-                throw new IllegalArgumentException("'" + name + "' is not an application name: expected at most 64 lower-case letters,"
-                        + " digits, dots, underscores and hyphens");
+                throw new IllegalArgumentException(
+                        "'" + name + "' is not an application name: expected at most 64 lower-case letters,"
+                                + " digits, dots, underscores and hyphens");
             } else if (ClientFiles.RESERVED_NAMES.contains(name)) {
                 throw new IllegalArgumentException("the name '" + name + "' is reserved; choose another");
             }
@@ -106,62 +121,85 @@ public record Inventory(int format, Blueprint blueprint, Transport transport, bo
     }
 
     public List<Server> members() {
-        return servers.stream().filter(server -> server.role() == Role.VOTER || server.role() == Role.OBSERVER).toList();
+        return servers.stream()
+                .filter(server -> server.role() == Role.VOTER || server.role() == Role.OBSERVER)
+                .toList();
     }
 
     /** Returns the client addresses of the members. */
     public List<Address> addresses() {
-        return members().stream().map(server -> blueprint.clientAddress(server.host())).toList();
+        return members().stream()
+                .map(server -> blueprint.clientAddress(server.host()))
+                .toList();
     }
 
     /** Returns the latest server with this host or ID. */
     public Optional<Server> find(String hostOrId) {
         return servers.stream()
-                .filter(server -> server.host().equalsIgnoreCase(Address.unbracketed(hostOrId)) || hostOrId.equals(String.valueOf(server.id())))
-                .max(Comparator.comparing((Server server) -> server.role() != Role.REMOVED).thenComparingLong(Server::id));
+                .filter(server -> server.host().equalsIgnoreCase(Address.unbracketed(hostOrId))
+                        || hostOrId.equals(String.valueOf(server.id())))
+                .max(Comparator.comparing((Server server) -> server.role() != Role.REMOVED)
+                        .thenComparingLong(Server::id));
     }
 
     /** Returns the server line of {@code server}. */
     public Member line(Server server, boolean isVoter) {
-        return Member.at(new ServerId(server.id()), isVoter, new MemberAddress(server.host(), blueprint.quorumPort(), blueprint.electionPort()));
+        return Member.at(
+                new ServerId(server.id()),
+                isVoter,
+                new MemberAddress(server.host(), blueprint.quorumPort(), blueprint.electionPort()));
     }
 
     /** Gives {@code host} an ID, unless it has one. */
     public Inventory withHost(String host) {
-        boolean isListed = find(host).filter(server -> server.role() != Role.REMOVED).isPresent();
-        return isListed ? this : with(new Server(servers.stream().mapToLong(Server::id).max().orElse(0) + 1, host, Role.JOINING));
+        boolean isListed =
+                find(host).filter(server -> server.role() != Role.REMOVED).isPresent();
+        return isListed
+                ? this
+                : with(new Server(servers.stream().mapToLong(Server::id).max().orElse(0) + 1, host, Role.JOINING));
     }
 
     /** Adds {@code server}, or replaces the one with its ID. */
     public Inventory with(Server server) {
         List<Server> all = Stream.concat(servers.stream().filter(other -> other.id() != server.id()), Stream.of(server))
-                .sorted(Comparator.comparingLong(Server::id)).toList();
+                .sorted(Comparator.comparingLong(Server::id))
+                .toList();
         return new Inventory(format, blueprint, transport, founded, generation, rotation, all, apps);
     }
 
     /** Adopts the membership of the serving ensemble. */
     public Inventory with(Configuration live) {
         SortedMap<Long, Server> all = new TreeMap<>();
-        servers.forEach(server -> all.put(server.id(), server.role() == Role.JOINING ? server : new Server(server.id(), server.host(), Role.REMOVED)));
-        live.members().forEach((sid, member) -> all.put(sid.value(),
-                new Server(sid.value(), member.addresses().get(0).host(), member.isParticipant() ? Role.VOTER : Role.OBSERVER)));
+        servers.forEach(server -> all.put(
+                server.id(),
+                server.role() == Role.JOINING ? server : new Server(server.id(), server.host(), Role.REMOVED)));
+        live.members()
+                .forEach((sid, member) -> all.put(
+                        sid.value(),
+                        new Server(
+                                sid.value(),
+                                member.addresses().get(0).host(),
+                                member.isParticipant() ? Role.VOTER : Role.OBSERVER)));
         return new Inventory(format, blueprint, transport, true, generation, rotation, List.copyOf(all.values()), apps);
     }
 
     /** Throws IllegalArgumentException if {@code app} has another subtree already, or would overlap that of another application. */
     public void requireRoomFor(App app) {
         for (App other : apps) {
-            boolean overlaps = (app.path() + "/").startsWith(other.path() + "/") || other.path().startsWith(app.path() + "/");
+            boolean overlaps = (app.path() + "/").startsWith(other.path() + "/")
+                    || other.path().startsWith(app.path() + "/");
             if (other.name().equals(app.name()) ? !other.path().equals(app.path()) : overlaps) {
                 throw new IllegalArgumentException("the application " + other.name() + " already owns " + other.path()
                         + ". Choose another name and path, or share a subtree with setAcl in the shell.");
             }
         }
-        }
+    }
 
     /** Adds {@code app}, or replaces the one with its name. */
     public Inventory with(App app) {
-        List<App> all = Stream.concat(apps.stream().filter(other -> !other.name().equals(app.name())), Stream.of(app)).toList();
+        List<App> all = Stream.concat(
+                        apps.stream().filter(other -> !other.name().equals(app.name())), Stream.of(app))
+                .toList();
         return new Inventory(format, blueprint, transport, founded, generation, rotation, servers, all);
     }
 
@@ -171,12 +209,21 @@ public record Inventory(int format, Blueprint blueprint, Transport transport, bo
 
     /** Moves to the next stage of a rotation. */
     public Inventory rotated() {
-        Rotation next = switch (rotation) {
-            case NONE -> Rotation.TRUSTED;
-            case TRUSTED -> Rotation.CLIENTS_ISSUED;
-            case CLIENTS_ISSUED -> Rotation.SERVERS_ISSUED;
-            case SERVERS_ISSUED -> Rotation.NONE;
-        };
-        return new Inventory(format, blueprint, transport, founded, next == Rotation.NONE ? generation + 1 : generation, next, servers, apps);
+        Rotation next =
+                switch (rotation) {
+                    case NONE -> Rotation.TRUSTED;
+                    case TRUSTED -> Rotation.CLIENTS_ISSUED;
+                    case CLIENTS_ISSUED -> Rotation.SERVERS_ISSUED;
+                    case SERVERS_ISSUED -> Rotation.NONE;
+                };
+        return new Inventory(
+                format,
+                blueprint,
+                transport,
+                founded,
+                next == Rotation.NONE ? generation + 1 : generation,
+                next,
+                servers,
+                apps);
     }
 }

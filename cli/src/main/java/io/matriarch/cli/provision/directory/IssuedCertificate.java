@@ -17,8 +17,12 @@ public record IssuedCertificate(Path file, String subject, Instant expiry, Strin
     static IssuedCertificate read(Path file) throws IOException {
         X509Certificate certificate = CertifiedKey.read(file).certificate();
         try {
-            return new IssuedCertificate(file, certificate.getSubjectX500Principal().getName(), certificate.getNotAfter().toInstant(),
-                    HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded())));
+            return new IssuedCertificate(
+                    file,
+                    certificate.getSubjectX500Principal().getName(),
+                    certificate.getNotAfter().toInstant(),
+                    HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded())));
         } catch (GeneralSecurityException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }

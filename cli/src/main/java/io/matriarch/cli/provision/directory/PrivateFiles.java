@@ -23,7 +23,8 @@ final class PrivateFiles {
     private PrivateFiles() {}
 
     static void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     static void write(Path file, String text) throws IOException {
@@ -49,7 +50,8 @@ final class PrivateFiles {
             write(file, text);
             return;
         }
-        Predicate<String> isManaged = Pattern.compile("\\s*(" + keys + ")\\s*[=:].*").asMatchPredicate();
+        Predicate<String> isManaged =
+                Pattern.compile("\\s*(" + keys + ")\\s*[=:].*").asMatchPredicate();
         List<String> lines = new ArrayList<>(read(file).lines().toList());
         int first = (int) lines.stream().takeWhile(isManaged.negate()).count();
         lines.removeIf(isManaged);
@@ -64,7 +66,10 @@ final class PrivateFiles {
     /** Returns one line of a properties file, in ASCII. */
     static String property(String key, Object value) {
         StringBuilder line = new StringBuilder(key).append('=');
-        value.toString().chars().forEach(c -> line.append(c == '\\' ? "\\\\" : c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c)));
+        value.toString()
+                .chars()
+                .forEach(c -> line.append(
+                        c == '\\' ? "\\\\" : c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c)));
         return line.append('\n').toString();
     }
 

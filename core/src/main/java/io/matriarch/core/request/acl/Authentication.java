@@ -30,10 +30,10 @@ public final class Authentication {
             return List.of();
         }
         Bytes auth = packet.auth();
-if (SessionToken.SCHEME.equals(packet.scheme()) && auth != null) {
-Id mark = SessionToken.identity(auth.asUtf8());
-return mark == null ? null : List.of(mark);
-}
+        if (SessionToken.SCHEME.equals(packet.scheme()) && auth != null) {
+            Id mark = SessionToken.identity(auth.asUtf8());
+            return mark == null ? null : List.of(mark);
+        }
         String algorithm = rules.digestAlgorithm();
         if (!AccessControl.DIGEST.equals(packet.scheme()) || auth == null || algorithm == null) {
             return null;

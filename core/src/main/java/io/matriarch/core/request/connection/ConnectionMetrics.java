@@ -1,13 +1,12 @@
 package io.matriarch.core.request.connection;
 
-import io.matriarch.wire.Id;
-
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.flow.RequestBacklog;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.watch.WatchTable;
+import io.matriarch.wire.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,12 +57,12 @@ public final class ConnectionMetrics extends ClientServiceMetrics {
     }
 
     @Override
-public List<Id> identitiesOf(long sessionId) {
-ClientConnection link = connections.of(sessionId);
-return link == null ? List.of() : link.identities().list();
-}
+    public List<Id> identitiesOf(long sessionId) {
+        ClientConnection link = connections.of(sessionId);
+        return link == null ? List.of() : link.identities().list();
+    }
 
-@Override
+    @Override
     public int localSessionCount() {
         return sessions.local().count();
     }

@@ -1,8 +1,5 @@
 package io.matriarch.server.internal.host;
 
-import io.matriarch.server.client.ConsoleTickets;
-import io.matriarch.server.link.NameLookup;
-
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Event;
@@ -13,12 +10,14 @@ import io.matriarch.core.zab.role.ObserverLink;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.admin.ObserverLine;
 import io.matriarch.server.client.ClientPort;
+import io.matriarch.server.client.ConsoleTickets;
 import io.matriarch.server.config.Secrets;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.operator.PendingRestore;
 import io.matriarch.server.internal.operator.PendingSnapshots;
 import io.matriarch.server.link.LinkTable;
+import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.server.quorum.LearnerTraffic;
@@ -52,7 +51,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     private final PendingRestore restore;
     private final ClientPort clients;
     private final LinkTable links;
-private final NameLookup names;
+    private final NameLookup names;
     private final @Nullable WaitWatch waiting;
     private final Consumer<Runnable> eventLoop;
     private final @Nullable String initialConfiguration;
@@ -68,7 +67,8 @@ private final NameLookup names;
             CoreLoop core,
             FourLetterWordSource source,
             ClientPort clients,
-            LinkTable links, NameLookup names,
+            LinkTable links,
+            NameLookup names,
             @Nullable WaitWatch waiting,
             Consumer<Runnable> eventLoop) {
         this.config = config;
@@ -78,7 +78,7 @@ private final NameLookup names;
         this.restore = new PendingRestore(core);
         this.clients = clients;
         this.links = links;
-this.names = names;
+        this.names = names;
         this.waiting = waiting;
         this.eventLoop = eventLoop;
         this.initialConfiguration =
@@ -181,15 +181,21 @@ this.names = names;
     }
 
     @Override
-public int secureClientPort() { return clients.secureBoundPort(); }
+    public int secureClientPort() {
+        return clients.secureBoundPort();
+    }
 
-@Override
-public CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) { return clients.openForConsole(names, tickets); }
+    @Override
+    public CompletableFuture<Integer> openConsolePort(ConsoleTickets tickets) {
+        return clients.openForConsole(names, tickets);
+    }
 
-@Override
-public CompletableFuture<String> answerWord(String word) { return clients.answerWord(word); }
+    @Override
+    public CompletableFuture<String> answerWord(String word) {
+        return clients.answerWord(word);
+    }
 
-@Override
+    @Override
     public String obstacle() {
         String reason = waiting == null ? null : waiting.reason();
         return reason == null ? "is starting" : "is not serving: " + reason;

@@ -40,7 +40,8 @@ final class FourLetterWordSource implements ClientPort.Answers {
             PendingTransfers transfers,
             @Nullable ElectionJournal journal,
             ServerMetrics metrics,
-            ServerWarnings warnings, TlsKeys keys,
+            ServerWarnings warnings,
+            TlsKeys keys,
             Executor eventLoop) {
         this.core = core;
         this.fsyncs = fsyncs;

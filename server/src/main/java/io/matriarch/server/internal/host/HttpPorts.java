@@ -1,7 +1,5 @@
 package io.matriarch.server.internal.host;
 
-import io.matriarch.server.tls.CallerCertificates;
-
 import io.matriarch.server.admin.AdminPort;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.config.AdminSettings;
@@ -19,6 +17,7 @@ import io.matriarch.server.metrics.Family;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.MetricsCollector;
+import io.matriarch.server.tls.CallerCertificates;
 import io.matriarch.server.tls.OperatorTls;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.wire.election.HostPort;
@@ -48,7 +47,7 @@ public final class HttpPorts {
     private volatile @Nullable MeasuredServer measured;
 
     private HttpPorts(ServerConfig config, @Nullable HttpServer http, TlsKeys keys) {
-CallerCertificates callers = CallerCertificates.of(config, keys.clients());
+        CallerCertificates callers = CallerCertificates.of(config, keys.clients());
         this.config = config;
         this.http = http;
         this.admin = new AdminPort(config.admin(), callers);
@@ -61,12 +60,13 @@ CallerCertificates callers = CallerCertificates.of(config, keys.clients());
     }
 
     /** Opens the ports that {@code config} enables. */
-public static HttpPorts open(ServerConfig config, TlsKeys keys) {
+    public static HttpPorts open(ServerConfig config, TlsKeys keys) {
         boolean isNeeded = config.admin().isEnabled() || config.metrics().isPrometheus();
         return new HttpPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null, keys);
     }
 
-    private CompletableFuture<Integer> openAdminPort(HttpServer opening, @Nullable TlsContext keys, @Nullable CallerCertificates callers) {
+    private CompletableFuture<Integer> openAdminPort(
+            HttpServer opening, @Nullable TlsContext keys, @Nullable CallerCertificates callers) {
         AdminSettings settings = config.admin();
         if (settings.tls() != null && keys == null) {
             // The port must not fall back to plaintext. TlsMonitor reports the cause.

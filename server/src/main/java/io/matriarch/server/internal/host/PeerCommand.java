@@ -28,11 +28,11 @@ final class PeerCommand {
     private final ServerConfig config;
     private final FsyncLatencies fsyncs;
     private final ServerWarnings warnings;
-private final TlsKeys keys;
+    private final TlsKeys keys;
     private final long startedMillis = System.currentTimeMillis();
 
     PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings, TlsKeys keys) {
-this.keys = keys;
+        this.keys = keys;
         this.config = config;
         this.fsyncs = fsyncs;
         this.warnings = warnings;
@@ -96,7 +96,7 @@ this.keys = keys;
         more.put("warnings", warnings.active());
         more.put("advisories", PeerAuthorization.advisories(config));
         more.put("certificates", keys.fingerprints());
-more.put("overload", overload(core));
+        more.put("overload", overload(core));
         more.put("lagging", core == null ? List.of() : core.lagging());
         return JsonLine.of(System.currentTimeMillis() * 1000, answer, more) + "\n";
     }

@@ -1,8 +1,5 @@
 package io.matriarch.server.internal.host;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -10,7 +7,9 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.TlsContext;
 import io.matriarch.server.tls.TlsException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,10 +91,10 @@ public record TlsKeys(
         return ports;
     }
 
-/** Returns the fingerprints of the certificates in use, by the label of their port. */
-Map<String, Object> fingerprints() {
-Map<String, Object> byPort = new LinkedHashMap<>();
-ports().forEach(port -> byPort.put(port.label(), port.context().fingerprints()));
-return byPort;
-}
+    /** Returns the fingerprints of the certificates in use, by the label of their port. */
+    Map<String, Object> fingerprints() {
+        Map<String, Object> byPort = new LinkedHashMap<>();
+        ports().forEach(port -> byPort.put(port.label(), port.context().fingerprints()));
+        return byPort;
+    }
 }

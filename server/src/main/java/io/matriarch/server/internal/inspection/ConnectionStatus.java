@@ -1,9 +1,8 @@
 package io.matriarch.server.internal.inspection;
 
-import java.security.cert.X509Certificate;
-
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.wire.client.OpCode;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +17,24 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the client's certificate, or null if it presented none
  */
 public record ConnectionStatus(
-        String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure, @Nullable X509Certificate certificate) {
+        String address,
+        boolean isOwn,
+        long received,
+        long sent,
+        ClientStats.@Nullable Link core,
+        boolean isSecure,
+        @Nullable X509Certificate certificate) {
 
-/** Describes a connection without a client certificate. */
-public ConnectionStatus(String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure) {
-this(address, isOwn, received, sent, core, isSecure, null);
-}
+    /** Describes a connection without a client certificate. */
+    public ConnectionStatus(
+            String address,
+            boolean isOwn,
+            long received,
+            long sent,
+            ClientStats.@Nullable Link core,
+            boolean isSecure) {
+        this(address, isOwn, received, sent, core, isSecure, null);
+    }
 
     /** Formats the line for {@code stat}. */
     public String shortText() {

@@ -11,7 +11,6 @@ import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Dispatches four-letter words: checks the whitelist, gathers the server state and sends the response. Core thread only. */
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -137,8 +136,8 @@ final class FourLetterWordHandler {
     }
 
     private void lead(Bytes line, WordCaller caller) {
-ServerId server = LeadCommand.server(line);
-String refusal = LeadCommand.refusal(line, caller.remoteAddress(), config, source.inspection());
+        ServerId server = LeadCommand.server(line);
+        String refusal = LeadCommand.refusal(line, caller.remoteAddress(), config, source.inspection());
         if (refusal != null || server == null) {
             caller.respond(refusal != null ? refusal : LeadCommand.USAGE);
         } else {

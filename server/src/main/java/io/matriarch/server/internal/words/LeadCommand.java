@@ -5,15 +5,14 @@ import io.matriarch.core.request.acl.OperatorAccess;
 import io.matriarch.core.request.acl.SessionToken;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
-import io.matriarch.wire.Id;
-import java.util.List;
-import java.util.Objects;
-
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LeadCommand {
     static final String NAME = "lead";
     /** Long enough for any server id and a token. */
-static final int MAX_BYTES = 96;
+    static final int MAX_BYTES = 96;
 
     static final String USAGE = "refused: lead needs a server's id behind it, and a line feed: lead 2\n";
 
@@ -42,14 +41,14 @@ static final int MAX_BYTES = 96;
         boolean isLocal = remote instanceof InetSocketAddress internet
                 && internet.getAddress().isLoopbackAddress();
         // Clients recognize the start of this text, and then send a token.
-return isLocal || whitelist.contains(NAME)
+        return isLocal || whitelist.contains(NAME)
                 ? null
                 : "refused: lead is taken from this machine only, unless 4lw.commands.whitelist names it\n";
     }
 
     /** Returns the server id in the line, or null if there is no valid id. */
     static @Nullable ServerId server(Bytes line) {
-        
+
         try {
             return new ServerId(Long.parseLong(arguments(line)[0]));
         } catch (NumberFormatException e) {
@@ -57,20 +56,26 @@ return isLocal || whitelist.contains(NAME)
         }
     }
 
-/** Returns the error response if the sender of {@code line} may not use the command, or else null. */
-static @Nullable String refusal(Bytes line, SocketAddress remote, ServerConfig config, @Nullable PeerInspection core) {
-String[] arguments = arguments(line);
-if (arguments.length == 1) { return refusal(config.fourLetterWords(), remote); }
-List<Id> identities = core == null ? List.of() : SessionToken.resolve(arguments[1], core.clients());
-if (core == null || identities.isEmpty()) { return "refused: the text after the server's id is not the token of a session on this server\n"; }
-List<Acl> rootAcl = Objects.requireNonNull(core.tree().find("/")).acl();
-return new OperatorAccess(config.znodes(), config.clientAccess().rules()).isAdministrator(rootAcl, identities) ? null
-: "refused: only an administrator can transfer leadership from another host; authenticate as the superuser or as a user"
-+ " to whom the ACL of / grants all permissions by name, or add lead to 4lw.commands.whitelist to allow every client\n";
-}
+    /** Returns the error response if the sender of {@code line} may not use the command, or else null. */
+    static @Nullable String refusal(
+            Bytes line, SocketAddress remote, ServerConfig config, @Nullable PeerInspection core) {
+        String[] arguments = arguments(line);
+        if (arguments.length == 1) {
+            return refusal(config.fourLetterWords(), remote);
+        }
+        List<Id> identities = core == null ? List.of() : SessionToken.resolve(arguments[1], core.clients());
+        if (core == null || identities.isEmpty()) {
+            return "refused: the text after the server's id is not the token of a session on this server\n";
+        }
+        List<Acl> rootAcl = Objects.requireNonNull(core.tree().find("/")).acl();
+        return new OperatorAccess(config.znodes(), config.clientAccess().rules()).isAdministrator(rootAcl, identities)
+                ? null
+                : "refused: only an administrator can transfer leadership from another host; authenticate as the superuser or as a user"
+                        + " to whom the ACL of / grants all permissions by name, or add lead to 4lw.commands.whitelist to allow every client\n";
+    }
 
-private static String[] arguments(Bytes line) {
-String text = new String(line.array(), line.offset(), line.length(), StandardCharsets.US_ASCII);
-return text.substring(NAME.length()).strip().split(" +", 2);
-}
+    private static String[] arguments(Bytes line) {
+        String text = new String(line.array(), line.offset(), line.length(), StandardCharsets.US_ASCII);
+        return text.substring(NAME.length()).strip().split(" +", 2);
+    }
 }
