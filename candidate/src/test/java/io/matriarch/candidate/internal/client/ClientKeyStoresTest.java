@@ -55,7 +55,7 @@ class ClientKeyStoresTest {
         SSLServerSocket server =
                 (SSLServerSocket) KeyStores.context(ca.issue("server", 10, Extension.alternativeNames(names)), ca)
                         .getServerSocketFactory()
-                        .createServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+                        .createServerSocket(0, 5, InetAddress.getLoopbackAddress());
         server.setNeedClientAuth(true);
         server.setSoTimeout(60_000);
         return server;
