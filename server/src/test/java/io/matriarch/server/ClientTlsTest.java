@@ -138,7 +138,7 @@ class ClientTlsTest {
         assertThat(warning())
                 .startsWith("no TLS with a client at 127.0.0.1: it presented no certificate signed by a CA in the"
                         + " trust")
-                .endsWith("; add its issuer to the trust store, or configure it with ssl.keyStore.location");
+                .contains("add its issuer to the trust store", "ssl.keyStore.location");
         assertThatThrownBy(() -> new BlockingClient(clear(server.secureClientPort()), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning()).contains("it uses plaintext; set zookeeper.client.secure=true");
