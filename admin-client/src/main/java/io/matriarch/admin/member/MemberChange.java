@@ -25,7 +25,7 @@ public final class MemberChange {
     /** Servers reconnect after a change of role or leader. A missing quorum is a reason to refuse only if it lasts longer. */
     private static final long SETTLE_MILLIS = 5_000;
 
-    private final Operator operator;
+    private final StepRunner runner;
     private final Network network;
     private final Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
     private EnsembleReport latest = new EnsembleReport(List.of(), null);
@@ -35,8 +35,8 @@ public final class MemberChange {
         void start() throws OperationException, IOException, InterruptedException;
     }
 
-    public MemberChange(Operator operator, Network network, List<Address> servers) {
-        this.operator = operator;
+    public MemberChange(StepRunner runner, Network network, List<Address> servers) {
+        this.runner = runner;
         this.network = network;
         servers.forEach(server -> addresses.put(server, null));
     }
@@ -49,7 +49,7 @@ public final class MemberChange {
     /** Returns the membership, or refuses if the ensemble has no leader. */
     public Configuration current() throws OperationException, InterruptedException {
         TimeLimit settling = TimeLimit.after(SETTLE_MILLIS);
-        operator.await("a leader", () -> {
+        runner.await("a leader", () -> {
             String obstacle = query();
             if (obstacle != null && settling.isOver()) {
                 throw new OperationException("the ensemble has no leader, so its members cannot change: " + obstacle
@@ -68,19 +68,19 @@ public final class MemberChange {
         if (joining != null) {
             if (membership().member(joining.sid()) == null) {
                 commit(Objects.requireNonNull(next));
-                operator.report("Added server " + joining.sid() + " as an observer.");
+                runner.report("Added server " + joining.sid() + " as an observer.");
             }
             starter.start();
         }
         while (true) {
             if (joining != null) {
-                operator.await("server " + joining.sid() + " to catch up", () -> whyBehind(joining.sid()));
+                runner.await("server " + joining.sid() + " to catch up", () -> whyBehind(joining.sid()));
             }
             next = plan.next(membership());
             if (next == null) {
-                return membership();
-            }
-            commit(next);
+                return membership(); }
+ if (joining != null && membership().isObserver(joining.sid()) && joining.isParticipant()) { runner.report("Server " + joining.sid() + " has caught up. Promoting it."); }
+commit(next);
         }
     }
 
@@ -90,7 +90,7 @@ public final class MemberChange {
         String lines =
                 next.text().lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining(","));
         TimeLimit settling = TimeLimit.after(SETTLE_MILLIS);
-        operator.await("the reconfiguration", () -> {
+        runner.await("the reconfiguration", () -> {
             String obstacle = query();
             if (obstacle != null || membership().version() > version) {
                 return obstacle;
@@ -103,7 +103,7 @@ public final class MemberChange {
                 }
                 return "too few of the new voters are up to date";
             }
-            return operator.inSession(Objects.requireNonNull(latest.leader()).address(), network.access(), client -> {
+            return runner.inSession(Objects.requireNonNull(latest.leader()).address(), network.access(), client -> {
                 client.reconfigure(null, null, lines, version, new Stat());
                 return "the servers have not reported the new members yet";
             });

@@ -1,5 +1,8 @@
 package io.matriarch.admin.status;
 
+import io.matriarch.core.quorum.QuorumGroups;
+import javax.security.auth.login.Configuration;
+
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
@@ -56,6 +59,12 @@ public final class EnsembleWarnings {
         for (ServerReport server : ensemble.servers()) {
             server.advisories().forEach(text -> servers.computeIfAbsent(text, none -> new ArrayList<>())
                     .add(server.name()));
+        }
+        Configuration members = ensemble.configuration();
+        QuorumGroups groups = members == null ? null : members.groups();
+        if (members != null && groups != null && groups.groups().size() == 1) {
+            members.participants().stream().filter(sid -> groups.weight(sid) == 0)
+                    .forEach(sid -> servers.computeIfAbsent("its vote has the weight 0; if 'member add' or 'member replace' was interrupted, repeat it", none -> new ArrayList<>()).add("server " + sid));
         }
         return servers.entrySet().stream()
                 .map(entry -> String.join(", ", entry.getValue()) + ": " + entry.getKey())

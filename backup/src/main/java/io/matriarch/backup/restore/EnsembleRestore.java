@@ -135,7 +135,7 @@ final class EnsembleRestore {
         areCommandsPrinted = true;
         if (new Zxid(markerBefore).isOfRestored() && System.currentTimeMillis() - markedMillis < RECENT_MILLIS) {
             output.warn("The saved database is itself the result of a restore at " + Instant.ofEpochMilli(markedMillis)
-                    + ". To undo that one too, use the command that it printed.");
+                    + ". To undo that one too, use the command that it printed, if it was not a recovery.");
         }
         output.line(undo);
         if (mayWait) {

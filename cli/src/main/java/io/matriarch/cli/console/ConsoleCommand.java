@@ -1,8 +1,12 @@
 package io.matriarch.cli.console;
 
+import io.matriarch.admin.connection.ClientAccess;
+import java.util.UUID;
+
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.console.StandaloneConsole;
 import io.matriarch.server.tls.TlsException;
@@ -105,6 +109,14 @@ public final class ConsoleCommand implements Callable<Integer> {
                     "--address " + address + " would expose all data to the network: add --password, --tls or both");
         }
         Network network = servers.network(null);
+        ClientAccess access = network.access();
+        if (password == null && (!access.isAnonymous() || access.settings().getProperty("zookeeper.ssl.keyStore.location") != null)) {
+            password = guardIdentity();
+        }
+        if (mayWrite && userConfiguration == null && access.isSecure()) {
+            spec.commandLine().getErr().println("If the servers require a certificate, --allow-writes also needs --user-configuration.");
+            spec.commandLine().getErr().flush();
+        }
         String title = name == null ? servers.named().get(0).toString() : name;
         StandaloneConsole.Settings settings = new StandaloneConsole.Settings(
                 network,
@@ -127,6 +139,21 @@ public final class ConsoleCommand implements Callable<Integer> {
         } catch (TlsException e) {
             throw new ParameterException(spec.commandLine(), "--tls: " + e.getMessage());
         }
+    }
+
+    /** Users read with the console's identity. Returns a new password unless the command line itself has chosen that identity. */
+    private @Nullable String guardIdentity() {
+        PrintWriter err = spec.commandLine().getErr();
+        Context context = servers.connection().context();
+        String password = null;
+        if (context == null || spec.commandLine().getParseResult().hasMatchedOption("--context")) {
+            err.println("WARNING: anyone who can connect reads znodes with the console's credentials; consider --password");
+        } else {
+            password = UUID.randomUUID().toString();
+            err.println("The console reads with the credentials of " + context + ". Log in with any name and the password " + password);
+        }
+        err.flush();
+        return password;
     }
 
     private @Nullable ZKClientConfig userSettings() {

@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory.App;
 import io.matriarch.wire.text.ShellWords;
@@ -66,10 +66,10 @@ public final class AppCommand extends ProvisionCommand.Group {
         private @Nullable String installDir;
 
         @Override
-        void execute(Deployment deployment, Operator operator)
+        void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            EnsembleDirectory directory = deployment.directory();
+            EnsembleDirectory directory = ensemble.directory();
             App known = directory.inventory().apps().stream()
                     .filter(other -> other.name().equals(name))
                     .findFirst()
@@ -82,7 +82,7 @@ public final class AppCommand extends ProvisionCommand.Group {
             Id owner = directory.identity(app);
             Id admin = directory.adminIdentity();
             // No application has a certificate before the root is protected.
-            deployment.administer(client -> {
+            ensemble.administer(client -> {
                 new Subtrees(client, admin).create(app.path(), owner);
                 return null;
             });

@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.Inventory.Rotation;
@@ -35,12 +35,12 @@ import picocli.CommandLine.Option;
         subcommands = {CertsCommand.Status.class, CertsCommand.Renew.class, CertsCommand.Rotate.class})
 public final class CertsCommand extends ProvisionCommand.Group {
 
-    private static Certificates certificates(Deployment deployment) throws OperationException {
-        if (!deployment.inventory().blueprint().tls()) {
+    private static Certificates certificates(ManagedEnsemble ensemble) throws OperationException {
+        if (!ensemble.inventory().blueprint().tls()) {
             throw new OperationException(
-                    deployment.directory().root() + " was created with --plaintext, and has no certificates");
+                    ensemble.directory().root() + " was created with --plaintext, and has no certificates");
         }
-        return new Certificates(deployment.directory());
+        return new Certificates(ensemble.directory());
     }
 
     private static String handOut(EnsembleDirectory directory) {
@@ -70,22 +70,22 @@ public final class CertsCommand extends ProvisionCommand.Group {
             footer = {"  matriarch certs status"})
     static final class Status extends DirectoryCommand.Only {
         @Override
-        void execute(Deployment deployment, Operator operator)
+        void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(deployment);
-            Path root = deployment.directory().root();
+            Certificates issued = certificates(ensemble);
+            Path root = ensemble.directory().root();
             List<IssuedCertificate> all = new ArrayList<>(issued.serverAuthorities());
             all.addAll(issued.clientAuthorities());
             Instant soon = Instant.now()
                     .plusMillis(Math.min(
                             TimeUnit.DAYS.toMillis(30),
-                            deployment.inventory().blueprint().validMillis() / 3));
+                            ensemble.inventory().blueprint().validMillis() / 3));
             String remedy = all.get(0).expiry().isBefore(soon) ? "certs rotate" : "certs renew";
             all.addAll(issued.ofClients());
             Set<String> problems = new LinkedHashSet<>();
-            LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
-            for (Server server : deployment.inventory().members()) {
+            LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
+            for (Server server : ensemble.inventory().members()) {
                 all.add(issued.of(server));
                 String outdated = loaded.whyOutdated(server);
                 try {
@@ -112,7 +112,7 @@ public final class CertsCommand extends ProvisionCommand.Group {
             if (all.stream().anyMatch(each -> each.expiry().isBefore(soon))) {
                 problems.add("Certificates have expired or expire soon. Run: " + command(remedy, root));
             }
-            if (deployment.inventory().rotation() != Rotation.NONE) {
+            if (ensemble.inventory().rotation() != Rotation.NONE) {
                 problems.add("A rotation is unfinished. Run: " + command("certs rotate", root));
             }
             if (!problems.isEmpty()) {
@@ -138,17 +138,17 @@ public final class CertsCommand extends ProvisionCommand.Group {
         private TransportOptions transport = new TransportOptions();
 
         @Override
-        void execute(Deployment deployment, Operator operator)
+        void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(deployment);
-            transport.applyTo(deployment.directory());
-            deployment.refresh();
+            Certificates issued = certificates(ensemble);
+            transport.applyTo(ensemble.directory());
+            ensemble.refresh();
             issued.renew();
-            deployment.distributeCertificates();
+            ensemble.distributeCertificates();
             print("All servers use new certificates, which expire on "
-                    + day(issued.of(deployment.inventory().members().get(0))) + ".");
-            print(handOut(deployment.directory()));
+                    + day(issued.of(ensemble.inventory().members().get(0))) + ".");
+            print(handOut(ensemble.directory()));
         }
     }
 
@@ -177,51 +177,51 @@ public final class CertsCommand extends ProvisionCommand.Group {
         private boolean isForced;
 
         @Override
-        void execute(Deployment deployment, Operator operator)
+        void execute(ManagedEnsemble ensemble, StepRunner runner)
                 throws OperationException, IOException, InterruptedException {
 
-            Certificates issued = certificates(deployment);
-            Path root = deployment.directory().root();
-            Rotation stage = deployment.inventory().rotation();
+            Certificates issued = certificates(ensemble);
+            Path root = ensemble.directory().root();
+            Rotation stage = ensemble.inventory().rotation();
             if (finishes
                     && (stage == Rotation.TRUSTED
-                            || (stage == Rotation.NONE && deployment.inventory().generation() == 1))) {
+                            || (stage == Rotation.NONE && ensemble.inventory().generation() == 1))) {
                 throw new OperationException(
                         "the clients have no new certificates yet. First run: " + command("certs rotate", root));
             } else if (!finishes && stage == Rotation.SERVERS_ISSUED) {
                 throw new OperationException(
                         "the end of a rotation was interrupted. Run: " + command("certs rotate --finish", root));
             }
-            transport.applyTo(deployment.directory());
-            deployment.refresh();
-            deployment.distributeCertificates();
+            transport.applyTo(ensemble.directory());
+            ensemble.refresh();
+            ensemble.distributeCertificates();
             if (finishes && stage == Rotation.CLIENTS_ISSUED && !isForced) {
-                requireCurrentClients(deployment);
+                requireCurrentClients(ensemble);
             }
-            while (deployment.inventory().rotation() != (finishes ? Rotation.NONE : Rotation.CLIENTS_ISSUED)) {
+            while (ensemble.inventory().rotation() != (finishes ? Rotation.NONE : Rotation.CLIENTS_ISSUED)) {
                 issued.advanceRotation();
                 report(
-                        switch (deployment.inventory().rotation()) {
+                        switch (ensemble.inventory().rotation()) {
                             case TRUSTED -> "Adding the new authorities to the servers' trust stores.";
                             case CLIENTS_ISSUED -> "Issuing the clients' certificates.";
                             case SERVERS_ISSUED -> "Replacing the servers' certificates.";
                             case NONE -> "Removing the old authorities from the servers' trust stores.";
                         });
-                deployment.distributeCertificates();
+                ensemble.distributeCertificates();
             }
             if (finishes) {
                 print("The rotation is complete, and the servers accept no new connection with an old certificate.");
                 print("If a key was stolen, also restart one server at a time, and give the clients their new ca.pem.");
             } else {
-                print("The servers trust the old and the new authorities.\n" + handOut(deployment.directory()));
+                print("The servers trust the old and the new authorities.\n" + handOut(ensemble.directory()));
                 print("\nThen run: " + command("certs rotate --finish", root));
             }
         }
 
-        private static void requireCurrentClients(Deployment deployment) throws IOException, OperationException {
-            LoadedCertificates loaded = new LoadedCertificates(deployment.directory(), deployment.network());
+        private static void requireCurrentClients(ManagedEnsemble ensemble) throws IOException, OperationException {
+            LoadedCertificates loaded = new LoadedCertificates(ensemble.directory(), ensemble.network());
             Set<String> outdated = new TreeSet<>();
-            for (Server server : deployment.inventory().members()) {
+            for (Server server : ensemble.inventory().members()) {
                 outdated.addAll(loaded.outdatedClients(server));
             }
             if (!outdated.isEmpty()) {

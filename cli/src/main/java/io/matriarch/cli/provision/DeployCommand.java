@@ -1,7 +1,7 @@
 package io.matriarch.cli.provision;
 
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.wire.text.ShellWords;
 import java.io.IOException;
 import java.util.stream.Collectors;
@@ -27,16 +27,16 @@ public final class DeployCommand extends DirectoryCommand.Only {
     private TransportOptions transport = new TransportOptions();
 
     @Override
-    void execute(Deployment deployment, Operator operator)
+    void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
 
-        transport.applyTo(deployment.directory());
-        deployment.deploy();
+        transport.applyTo(ensemble.directory());
+        ensemble.deploy();
         print("The ensemble is serving at "
-                + deployment.inventory().addresses().stream()
+                + ensemble.inventory().addresses().stream()
                         .map(String::valueOf)
                         .collect(Collectors.joining(",")));
         print("Check it with: matriarch ensemble status --context "
-                + ShellWords.quoted(deployment.directory().admin()));
+                + ShellWords.quoted(ensemble.directory().admin()));
     }
 }

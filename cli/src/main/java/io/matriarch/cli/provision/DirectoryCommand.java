@@ -2,7 +2,7 @@ package io.matriarch.cli.provision;
 
 import io.matriarch.admin.connection.TimeLimit;
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.contact.Contexts;
 import io.matriarch.cli.option.TimeSpan;
@@ -31,7 +31,7 @@ abstract class DirectoryCommand extends ProvisionCommand {
                     "Give up after this long; the command continues when it is repeated (default: ${DEFAULT-VALUE}).")
     private long waitMillis;
 
-    abstract void execute(Deployment deployment, Operator operator)
+    abstract void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException;
 
     @Override
@@ -39,10 +39,10 @@ abstract class DirectoryCommand extends ProvisionCommand {
         if (named != null && (hasOption("--context") || hasOption("--servers"))) {
             throw new IllegalArgumentException("--dir already names the ensemble; omit --context and --servers");
         }
-        Operator operator = new Operator(TimeLimit.after(waitMillis), this::report);
+        StepRunner runner = new StepRunner(TimeLimit.after(waitMillis), this::report);
         Path root = named != null ? named : defaultDirectory();
         if (root == null) {
-            executeWithoutDirectory(operator);
+            executeWithoutDirectory(runner);
             return;
         } else if (!EnsembleDirectory.existsAt(root)) {
             throw new IllegalArgumentException(
@@ -50,11 +50,11 @@ abstract class DirectoryCommand extends ProvisionCommand {
                             + " has no readable ensemble.json: expected a directory that this user created with 'matriarch init'");
         }
         try (EnsembleDirectory directory = EnsembleDirectory.open(root)) {
-            execute(new Deployment(directory, operator), operator);
+            execute(new ManagedEnsemble(directory, runner), runner);
         }
     }
 
-    void executeWithoutDirectory(Operator operator) throws OperationException, IOException, InterruptedException {
+    void executeWithoutDirectory(StepRunner runner) throws OperationException, IOException, InterruptedException {
         throw new IllegalArgumentException(
                 "found no ensemble directory. Name it with --dir, or create it with 'matriarch init'.");
     }

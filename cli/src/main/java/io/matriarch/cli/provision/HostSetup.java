@@ -1,6 +1,6 @@
 package io.matriarch.cli.provision;
 
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.option.CallerEnvironment;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.cli.provision.directory.HostNames;
@@ -41,11 +41,11 @@ final class HostSetup {
     }
 
     private final EnsembleDirectory directory;
-    private final Operator operator;
+    private final StepRunner runner;
 
-    HostSetup(EnsembleDirectory directory, Operator operator) {
+    HostSetup(EnsembleDirectory directory, StepRunner runner) {
         this.directory = directory;
-        this.operator = operator;
+        this.runner = runner;
     }
 
     /** Returns whether the user copies the files. */
@@ -133,7 +133,7 @@ final class HostSetup {
         relay.setDaemon(true);
         relay.start();
         try {
-            if (!process.waitFor(operator.leftMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(runner.leftMillis(), TimeUnit.MILLISECONDS)) {
                 report(server, "the setup did not finish within --wait");
                 return 1;
             }
@@ -155,6 +155,6 @@ final class HostSetup {
     }
 
     private void report(Server server, String line) {
-        operator.report(server.host() + ": " + line);
+        runner.report(server.host() + ": " + line);
     }
 }

@@ -4,7 +4,7 @@ import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.MemberPlan;
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.ConnectionOptions;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
@@ -52,15 +52,15 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     }
 
     @Override
-    final void execute(Deployment deployment, Operator operator)
+    final void execute(ManagedEnsemble ensemble, StepRunner runner)
             throws OperationException, IOException, InterruptedException {
-        EnsembleDirectory directory = deployment.directory();
+        EnsembleDirectory directory = ensemble.directory();
         String joining = joining();
         String host = joining == null ? null : HostNames.parse(joining);
         transport.applyTo(directory);
-        deployment.refresh();
+        ensemble.refresh();
         MemberChange change = new MemberChange(
-                operator, deployment.network(), directory.inventory().addresses());
+                runner, ensemble.network(), directory.inventory().addresses());
         Configuration current = change.current();
         directory.save(directory.inventory().with(current));
         String leaving = leaving();
@@ -71,7 +71,7 @@ abstract class MemberChangeCommand extends DirectoryCommand {
             throw new IllegalArgumentException("a new machine with the same name needs no change of members. Run: "
                     + command("deploy", directory.root()));
         }
-        Server added = host == null ? null : install(deployment, host);
+        Server added = host == null ? null : install(ensemble, host);
         if (added != null) {
             change.alsoQuery(directory.inventory().blueprint().clientAddress(added.host()));
         }
@@ -82,10 +82,10 @@ abstract class MemberChangeCommand extends DirectoryCommand {
                 new MemberPlan(
                         added == null ? null : directory.inventory().line(added, isVoter),
                         old == null ? null : new ServerId(old.id())),
-                () -> setUp(deployment, Objects.requireNonNull(added), HostSetup.Action.START));
+                () -> setUp(ensemble, Objects.requireNonNull(added), HostSetup.Action.START));
         directory.save(directory.inventory().with(result));
         if (old != null) {
-            retire(deployment, old);
+            retire(ensemble, old);
         }
         printMembers(result);
         print("The contexts in " + directory.root()
@@ -93,51 +93,51 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */
-    private static Server install(Deployment deployment, String host)
-            throws OperationException, IOException, InterruptedException {
-        deployment.directory().save(deployment.inventory().withHost(host));
-        Server server = deployment.inventory().find(host).orElseThrow();
-        setUp(deployment, server, HostSetup.Action.INSTALL);
+    private Server install(ManagedEnsemble ensemble, String host) throws OperationException, IOException, InterruptedException {
+report("Preparing " + host + ".");
+        ensemble.directory().save(ensemble.inventory().withHost(host));
+        Server server = ensemble.inventory().find(host).orElseThrow();
+        setUp(ensemble, server, HostSetup.Action.INSTALL);
         return server;
     }
 
-    private static void setUp(Deployment deployment, Server server, HostSetup.Action action)
+    private static void setUp(ManagedEnsemble ensemble, Server server, HostSetup.Action action)
             throws OperationException, IOException, InterruptedException {
-        if (!deployment.hosts().run(server, action)) {
+        if (!ensemble.hosts().run(server, action)) {
             throw new OperationException("the setup failed on " + server.host()
                     + ". Correct the cause and run the command again, or give up with: "
                     + command(
                             "member remove " + server.host(),
-                            deployment.directory().root()));
+                            ensemble.directory().root()));
         }
     }
 
-    private void retire(Deployment deployment, Server old) throws IOException, InterruptedException {
-        EnsembleDirectory directory = deployment.directory();
+    private void retire(ManagedEnsemble ensemble, Server old) throws IOException, InterruptedException {
+        EnsembleDirectory directory = ensemble.directory();
         directory.save(directory.inventory().with(new Server(old.id(), old.host(), Role.REMOVED)));
         boolean isHostReused =
                 directory.inventory().find(old.host()).orElseThrow().id() != old.id();
         if (isHostReused || !Files.exists(directory.of(old))) {
             return;
-        } else if (!deployment.hosts().run(old, HostSetup.Action.RETIRE)) {
+        } else if (!ensemble.hosts().run(old, HostSetup.Action.RETIRE)) {
             report("Warning: server " + old.id()
                     + " is no longer a member, but was not stopped. If its host returns, run: "
                     + command("member remove " + old.id(), directory.root()));
-        } else if (!deployment.hosts().isManual()) {
+        } else if (!ensemble.hosts().isManual()) {
             directory.delete(old);
         }
     }
 
     @Override
-    final void executeWithoutDirectory(Operator operator) throws OperationException, IOException, InterruptedException {
+    final void executeWithoutDirectory(StepRunner runner) throws OperationException, IOException, InterruptedException {
         if (!connection.hasServers()) {
             throw new IllegalArgumentException("no ensemble is selected: use --dir, --context or --servers");
         }
         String joining = joining();
         Member added = joining == null ? null : parse(joining);
         MemberChange change = new MemberChange(
-                operator,
-                new Network(null, Deployment.TIMEOUT_MILLIS, connection.client().access()),
+                runner,
+                new Network(null, ManagedEnsemble.TIMEOUT_MILLIS, connection.client().access()),
                 connection.addresses());
         Configuration current = change.current();
         String leaving = leaving();

@@ -459,4 +459,12 @@ void elect() throws Exception {
         assertThat(result.exitCode()).as("%s", result).isIn(1, 2);
         assertThat(result.output() + result.errors()).containsPattern("(?i)" + reason).doesNotContain(DATA);
     }
+
+@Test
+void aConsoleWithAnImplicitContext_needsItsPassword() throws Exception {
+    try (Terminal.Daemon console = admin.start("console --port 0").awaitText("http://.*/\n")) {
+        assertThat(stranger.get(console.process().output().strip() + "api/v1/znode?path=/app").status()).isEqualTo(401);
+        assertThat(console.errors()).containsPattern("password \\S{36}");
+    }
+}
 }

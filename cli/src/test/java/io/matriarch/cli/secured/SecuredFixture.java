@@ -127,7 +127,7 @@ Path newPath() {
     String separateConsole() throws IOException {
         if (console == null) {
             Path users = clientConfiguration(stranger);
-            console = admin.start("console --timeout 60s --port 0 --allow-writes --user-configuration", users).awaitText("http://.*/\n");
+            console = admin.start("console --timeout 60s --port 0 --allow-writes --user-configuration", users, "--context", admin.context()).awaitText("http://.*/\n");
         }
         return console.process().output().strip() + "api/v1";
     }

@@ -87,7 +87,7 @@ class ToolDependenciesTest {
                 "io.netty..",
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
-                "org.bouncycastle..",
+                "io.matriarch.keys..","org.bouncycastle..",
                 "javax.security..",
                 "org.jline..",
                 "picocli..");

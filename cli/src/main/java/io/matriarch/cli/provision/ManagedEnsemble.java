@@ -1,12 +1,14 @@
 package io.matriarch.cli.provision;
 
+import java.util.stream.Collectors;
+
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.member.MemberChange;
 import io.matriarch.admin.member.OperationException;
-import io.matriarch.admin.member.Operator;
+import io.matriarch.admin.member.StepRunner;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.cli.provision.directory.Blueprint;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
@@ -28,17 +30,17 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the hosts and the running ensemble into line with an {@link EnsembleDirectory}. */
-final class Deployment {
+final class ManagedEnsemble {
     static final int TIMEOUT_MILLIS = 5_000;
 
     private final EnsembleDirectory directory;
-    private final Operator operator;
+    private final StepRunner runner;
     private final HostSetup hosts;
 
-    Deployment(EnsembleDirectory directory, Operator operator) {
+    ManagedEnsemble(EnsembleDirectory directory, StepRunner runner) {
         this.directory = directory;
-        this.operator = operator;
-        this.hosts = new HostSetup(directory, operator);
+        this.runner = runner;
+        this.hosts = new HostSetup(directory, runner);
     }
 
     EnsembleDirectory directory() {
@@ -57,7 +59,7 @@ final class Deployment {
     Network network() {
         return new Network(
                 null,
-                (int) Math.max(1, Math.min(TIMEOUT_MILLIS, operator.leftMillis())),
+                (int) Math.max(1, Math.min(TIMEOUT_MILLIS, runner.leftMillis())),
                 Context.read(directory.admin()).access());
     }
 
@@ -69,17 +71,18 @@ final class Deployment {
 
     /** Learns the membership if the ensemble is serving. Otherwise the stored one stays, as when all certificates have expired. */
     void refresh() throws OperationException, IOException, InterruptedException {
-        EnsembleReport report = query();
+        runner.report("Reading the membership from " + inventory().members().stream().map(Server::host).collect(Collectors.joining(", ")) + ".");
+EnsembleReport report = query();
         if (report.leader() != null) {
             administer(client -> null);
         }
     }
 
     /** Waits for a leader, protects the root, learns the membership, and runs {@code work} as the administrator. */
-    void administer(Operator.SessionAttempt work) throws OperationException, IOException, InterruptedException {
+    void administer(StepRunner.SessionAttempt work) throws OperationException, IOException, InterruptedException {
         Id admin = directory.adminIdentity();
         AtomicReference<Configuration> live = new AtomicReference<>();
-        operator.await("a leader", () -> {
+        runner.await("a leader", () -> {
             EnsembleReport report = query();
             ServerReport leader = report.leader();
             if (report.isUnreachable()) {
@@ -88,7 +91,7 @@ final class Deployment {
             }
             return leader == null
                     ? MemberChange.whyNotServing(report)
-                    : operator.inSession(leader.address(), network().access(), client -> {
+                    : runner.inSession(leader.address(), network().access(), client -> {
                         live.set(Configuration.parse(
                                 new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
                         // Only the superuser passes the ACL check of this znode. The version then fails, so nothing
@@ -116,7 +119,7 @@ final class Deployment {
         }
         onEveryMember(HostSetup.Action.START);
         Blueprint ports = inventory().blueprint();
-        operator.await("the servers", () -> {
+        runner.await("the servers", () -> {
             EnsembleReport report = query();
             return report.leader() != null
                             && report.servers().stream()
@@ -142,7 +145,7 @@ final class Deployment {
     }
 
     private void awaitCertificates() throws OperationException, InterruptedException {
-        operator.await("the servers to load their certificates", this::whyOutdated);
+        runner.await("the servers to load their certificates", this::whyOutdated);
     }
 
     private @Nullable String whyOutdated() {

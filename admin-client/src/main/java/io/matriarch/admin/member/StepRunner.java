@@ -10,7 +10,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.jspecify.annotations.Nullable;
 
 /** The deadline and the progress messages of one operation on an ensemble. */
-public final class Operator {
+public final class StepRunner {
     private static final long POLL_MILLIS = 250;
     private static final long NOTICE_MILLIS = 5_000;
     private static final int SESSION_MILLIS = 10_000;
@@ -31,7 +31,7 @@ public final class Operator {
         String obstacle(ZooKeeperAdmin client) throws KeeperException, OperationException, InterruptedException;
     }
 
-    public Operator(TimeLimit limit, Consumer<String> steps) {
+    public StepRunner(TimeLimit limit, Consumer<String> steps) {
         this.limit = limit;
         this.steps = steps;
     }
