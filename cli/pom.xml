@@ -59,6 +59,8 @@
           <forkCount>${test.parallelism}</forkCount>
           <!-- This order starts the long tests of elect early. -->
           <runOrder>alphabetical</runOrder>
+          <!-- Netty would load Bouncy Castle in every server, which the product's jar prevents. The tests of init are in dist. -->
+          <classpathDependencyExcludes><exclude>org.bouncycastle:*</exclude></classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

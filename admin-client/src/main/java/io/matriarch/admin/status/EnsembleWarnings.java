@@ -1,7 +1,7 @@
 package io.matriarch.admin.status;
 
 import io.matriarch.core.quorum.QuorumGroups;
-import javax.security.auth.login.Configuration;
+import io.matriarch.core.quorum.Configuration;
 
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.client;
 
+
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -13,7 +14,9 @@ public final class ClientConfigView extends ZKClientConfig {
     private final ZKClientConfig base;
     private final Map<String, @Nullable String> overrides;
 
-    private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) {
+    volatile ClientKeyStores.@Nullable Loaded loaded;
+
+private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) {
         this.base = base;
         this.overrides = overrides;
     }
@@ -69,6 +72,7 @@ public final class ClientConfigView extends ZKClientConfig {
         // The constructor of the superclass copies the system properties before the field is set.
         if (base != null) {
             base.setProperty(key, value);
+loaded = null;
         }
     }
 

@@ -1,5 +1,9 @@
 package io.matriarch.candidate.internal.client;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
 import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,9 +65,39 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
         return ClientKeyStores.class.getName();
     }
 
-    /** Returns a context for connections outside ZooKeeper's client, from the same stores that the client would use. */
+    /**
+     * Returns a context for connections outside ZooKeeper's client, from the same stores that the client would use. A view keeps its
+     * context until a store changes, so that a tool that polls the servers resumes its TLS sessions.
+     */
     public static SSLContext context(ZKClientConfig given) throws IOException {
         ClientConfigView settings = ClientConfigView.of(given);
+        List<Object> inputs = inputs(settings);
+        Loaded last = settings.loaded;
+        if (last == null || !last.inputs().equals(inputs)) {
+            last = new Loaded(inputs == null ? List.of() : inputs, newContext(settings));
+            settings.loaded = last;
+        }
+        return last.context();
+    }
+
+    /** A context with the contents of the stores that it was built from. */
+    record Loaded(List<Object> inputs, SSLContext context) {}
+
+    /** Returns null if a context must not be reused: a store is unreadable, or the user supplies the context. */
+    private static @Nullable List<Object> inputs(ClientConfigView settings) {
+        List<Object> inputs = new ArrayList<>();
+        try {
+            for (String store : List.of(KEYS, TRUST)) {
+                String location = settings.getProperty(store + "location", "");
+                inputs.add(location.isEmpty() ? "" : ByteBuffer.wrap(KeyStoreLoader.read(Path.of(location), store.equals(TRUST))));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            return null;
+        }
+        return settings.configured(SUPPLIER) == null ? inputs : null;
+    }
+
+    private static SSLContext newContext(ClientConfigView settings) throws IOException {
         boolean hasPem = hasPem(settings);
         String obstacle = hasPem ? obstacle(settings) : null;
         if (hasPem && obstacle == null) {

@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.client;
 
+import javax.net.ssl.SSLContext;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -158,4 +160,15 @@ class ClientKeyStoresTest {
         assertThatThrownBy(() -> ClientKeyStores.context(settings))
                 .hasMessageContainingAll("tls.crt", "no private key", ".key");
     }
+
+@Test
+void aViewKeepsItsContext_untilAStoreChanges(@TempDir Path stores) throws Exception {
+    Path trusted = Files.writeString(stores.resolve("ca.pem"), TestIdentity.root("first").certificatePem());
+    ClientConfigView view = ClientConfigView.of(new ZKClientConfig()).with("zookeeper.ssl.trustStore.location", trusted.toString());
+    SSLContext first = ClientKeyStores.context(view);
+    assertThat(ClientKeyStores.context(view)).isSameAs(first);
+
+    Files.writeString(trusted, TestIdentity.root("second").certificatePem());
+    assertThat(ClientKeyStores.context(view)).isNotSameAs(first);
+}
 }

@@ -1,4 +1,6 @@
-package io.matriarch.cli.provision;
+package io.matriarch.dist;
+
+import io.matriarch.cli.provision.InitCommand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
