@@ -243,10 +243,12 @@ ensemble.awaitServing();
 @Covers({"command member add", "command member replace", "command member remove"})
 void memberCommands() throws Exception {
 start("");
+// Members that share a host cannot be discovered.
+String all = String.join(",", ensemble.addresses(), ensemble.address(4), ensemble.address(5));
 for (int sid : List.of(4, 5)) {
 ensemble.configure(sid, ensemble.memberLines() + ensemble.memberLine(sid, "observer"));
 ensemble.startServer(sid);
-ensemble.admin.run(sid == 4 ? "member add" : "member replace 4", ensemble.memberLine(sid, "participant"));
+ensemble.admin.run(sid == 4 ? "member add" : "member replace 4", ensemble.memberLine(sid, "participant"), "--servers", all);
 assertThat(ensemble.read("/zookeeper/config")).contains(ensemble.memberLine(sid, "participant"));
 }
 ensemble.admin.run("member remove 5");
