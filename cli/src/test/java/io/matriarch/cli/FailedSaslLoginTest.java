@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,8 +84,7 @@ class FailedSaslLoginTest {
                         KeyStores.writeKeyStore(directory.resolve("keys.p12"), identity),
                         KeyStores.writeTrustStore(directory.resolve("trust.p12"), identity.certificate()),
                         KeyStores.PASSWORD);
-        String common = stores
-                + """
+        String common = stores + """
                 server.1=127.0.0.1:%d:%d
                 server.2=127.0.0.1:%d:%d
                 initLimit=10
@@ -104,11 +102,7 @@ class FailedSaslLoginTest {
             Files.writeString(data.resolve("myid"), Integer.toString(id));
             int port = FreePorts.next();
             addresses.add("127.0.0.1:" + port);
-            List<String> lines = List.of(
-                    common,
-                    authentication,
-                    "dataDir=" + data,
-                    "secureClientPort=" + port);
+            List<String> lines = List.of(common, authentication, "dataDir=" + data, "secureClientPort=" + port);
             servers.add(MatriarchServer.start(ServerConfig.load(Files.write(data.resolve("zoo.cfg"), lines))));
         }
         for (MatriarchServer server : servers) {

@@ -118,7 +118,7 @@ class EnsembleLifeIT {
     void aSecuredEnsemble_survivesARotationARenewalAndAReplacement() throws Exception {
         followPrintedSteps("127.0.0.1 127.0.0.2 127.0.0.3");
         ProcessHandle first = server(1).orElseThrow();
-        run("cp -r ensemble/apps/billing old");
+        run("cp -r ensemble/apps/billing old && cp -r ensemble/hosts/127.0.0.1 old-host");
         ZooKeeper before = application();
         try {
             for (String path : List.of("/other", "/zookeeper/quota/billing")) {
@@ -136,6 +136,11 @@ class EnsembleLifeIT {
             run("matriarch certs rotate --finish");
             assertThat(refused("cp ensemble/apps/billing/ca.pem old && matriarch shell --context ./old ls /"))
                     .contains("certificate");
+            assertThat(refused("old-host/setup")).contains("before a rotation");
+            assertThat(command("MATRIARCH_CONTEXT=./old matriarch member remove 3")
+                            .run(BOUND)
+                            .output())
+                    .contains("not in ./ensemble");
             run("matriarch certs renew");
             assertThat(refused("matriarch certs status")).contains("CN=billing at");
 

@@ -1,9 +1,8 @@
 package io.matriarch.dist;
 
-import io.matriarch.cli.provision.InitCommand;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.provision.InitCommand;
 import io.matriarch.cli.provision.directory.Certificates;
 import io.matriarch.cli.provision.directory.EnsembleDirectory;
 import io.matriarch.junit.VerifyTier;

@@ -78,9 +78,12 @@ public final class MemberChange {
             }
             next = plan.next(membership());
             if (next == null) {
-                return membership(); }
- if (joining != null && membership().isObserver(joining.sid()) && joining.isParticipant()) { runner.report("Server " + joining.sid() + " has caught up. Promoting it."); }
-commit(next);
+                return membership();
+            }
+            if (joining != null && membership().isObserver(joining.sid()) && joining.isParticipant()) {
+                runner.report("Server " + joining.sid() + " has caught up. Promoting it.");
+            }
+            commit(next);
         }
     }
 

@@ -1,11 +1,10 @@
 package io.matriarch.admin.status;
 
-import io.matriarch.core.quorum.QuorumGroups;
-import io.matriarch.core.quorum.Configuration;
-
 import io.matriarch.admin.discovery.EnsembleReport;
 import io.matriarch.admin.discovery.ServerReport;
 import io.matriarch.admin.restart.SafeToStop;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.client.PeerAnswer;
 import java.util.ArrayList;
@@ -63,8 +62,12 @@ public final class EnsembleWarnings {
         Configuration members = ensemble.configuration();
         QuorumGroups groups = members == null ? null : members.groups();
         if (members != null && groups != null && groups.groups().size() == 1) {
-            members.participants().stream().filter(sid -> groups.weight(sid) == 0)
-                    .forEach(sid -> servers.computeIfAbsent("its vote has the weight 0; if 'member add' or 'member replace' was interrupted, repeat it", none -> new ArrayList<>()).add("server " + sid));
+            members.participants().stream()
+                    .filter(sid -> groups.weight(sid) == 0)
+                    .forEach(sid -> servers.computeIfAbsent(
+                                    "its vote has the weight 0; if 'member add' or 'member replace' was interrupted, repeat it",
+                                    none -> new ArrayList<>())
+                            .add("server " + sid));
         }
         return servers.entrySet().stream()
                 .map(entry -> String.join(", ", entry.getValue()) + ": " + entry.getKey())

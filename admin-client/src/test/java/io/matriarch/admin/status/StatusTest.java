@@ -265,9 +265,15 @@ class StatusTest {
         assertThat(json.path("warnings").get(0).asText()).isEqualTo("a warning");
     }
 
-@Test
-void anUnfinishedPromotion_isNamed() {
-    EnsembleReport report = Reports.ensemble("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=0", Reports.leading(1, 5), Reports.following(2, 5));
-    assertThat(EnsembleWarnings.advisories(report)).singleElement().asString().contains("server 2", "member add");
-}
+    @Test
+    void anUnfinishedPromotion_isNamed() {
+        EnsembleReport report = Reports.ensemble(
+                "server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=0",
+                Reports.leading(1, 5),
+                Reports.following(2, 5));
+        assertThat(EnsembleWarnings.advisories(report))
+                .singleElement()
+                .asString()
+                .contains("server 2", "member add");
+    }
 }

@@ -1,8 +1,6 @@
 package io.matriarch.cli.console;
 
 import io.matriarch.admin.connection.ClientAccess;
-import java.util.UUID;
-
 import io.matriarch.admin.connection.Credentials;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.cli.contact.ClientOption;
@@ -13,6 +11,7 @@ import io.matriarch.server.tls.TlsException;
 import io.matriarch.wire.election.HostPort;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -110,11 +109,15 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
         Network network = servers.network(null);
         ClientAccess access = network.access();
-        if (password == null && (!access.isAnonymous() || access.settings().getProperty("zookeeper.ssl.keyStore.location") != null)) {
+        if (password == null
+                && (!access.isAnonymous()
+                        || access.settings().getProperty("zookeeper.ssl.keyStore.location") != null)) {
             password = guardIdentity();
         }
         if (mayWrite && userConfiguration == null && access.isSecure()) {
-            spec.commandLine().getErr().println("If the servers require a certificate, --allow-writes also needs --user-configuration.");
+            spec.commandLine()
+                    .getErr()
+                    .println("If the servers require a certificate, --allow-writes also needs --user-configuration.");
             spec.commandLine().getErr().flush();
         }
         String title = name == null ? servers.named().get(0).toString() : name;
@@ -147,10 +150,12 @@ public final class ConsoleCommand implements Callable<Integer> {
         Context context = servers.connection().context();
         String password = null;
         if (context == null || spec.commandLine().getParseResult().hasMatchedOption("--context")) {
-            err.println("WARNING: anyone who can connect reads znodes with the console's credentials; consider --password");
+            err.println(
+                    "WARNING: anyone who can connect reads znodes with the console's credentials; consider --password");
         } else {
             password = UUID.randomUUID().toString();
-            err.println("The console reads with the credentials of " + context + ". Log in with any name and the password " + password);
+            err.println("The console reads with the credentials of " + context
+                    + ". Log in with any name and the password " + password);
         }
         err.flush();
         return password;

@@ -33,9 +33,7 @@ public final class DeployCommand extends DirectoryCommand.Only {
         transport.applyTo(ensemble.directory());
         ensemble.deploy();
         print("The ensemble is serving at "
-                + ensemble.inventory().addresses().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",")));
+                + ensemble.inventory().addresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
         print("Check it with: matriarch ensemble status --context "
                 + ShellWords.quoted(ensemble.directory().admin()));
     }

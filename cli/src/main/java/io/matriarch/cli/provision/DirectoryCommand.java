@@ -59,13 +59,19 @@ abstract class DirectoryCommand extends ProvisionCommand {
                 "found no ensemble directory. Name it with --dir, or create it with 'matriarch init'.");
     }
 
-    private @Nullable Path defaultDirectory() {
+    private @Nullable Path defaultDirectory() throws IOException {
         if (hasOption("--servers")) {
             return null;
         }
-        return Files.exists(DEFAULT_DIRECTORY) && !hasOption("--context")
-                ? DEFAULT_DIRECTORY
-                : directoryOf(selectedContext());
+        if (hasOption("--context") || !Files.exists(DEFAULT_DIRECTORY)) {
+            return directoryOf(selectedContext());
+        }
+        Context requested = System.getenv().getOrDefault(Contexts.VARIABLE, "").isEmpty() ? null : selectedContext();
+        if (requested != null && !requested.file().toRealPath().startsWith(DEFAULT_DIRECTORY.toRealPath())) {
+            throw new IllegalArgumentException(Contexts.VARIABLE + " selects " + requested.file()
+                    + ", which is not in ./ensemble. Choose with --dir or --context.");
+        }
+        return DEFAULT_DIRECTORY;
     }
 
     /** Returns the context that leads to the directory. */

@@ -1,7 +1,5 @@
 package io.matriarch.cli.provision;
 
-import java.util.stream.Collectors;
-
 import io.matriarch.admin.connection.Address;
 import io.matriarch.admin.connection.Network;
 import io.matriarch.admin.discovery.EnsembleReport;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Id;
@@ -71,8 +70,9 @@ final class ManagedEnsemble {
 
     /** Learns the membership if the ensemble is serving. Otherwise the stored one stays, as when all certificates have expired. */
     void refresh() throws OperationException, IOException, InterruptedException {
-        runner.report("Reading the membership from " + inventory().members().stream().map(Server::host).collect(Collectors.joining(", ")) + ".");
-EnsembleReport report = query();
+        runner.report("Contacting "
+                + inventory().members().stream().map(Server::host).collect(Collectors.joining(", ")) + ".");
+        EnsembleReport report = query();
         if (report.leader() != null) {
             administer(client -> null);
         }
@@ -111,9 +111,8 @@ EnsembleReport report = query();
 
     /** Installs and starts every member, and waits until all serve. */
     void deploy() throws OperationException, IOException, InterruptedException {
-        if (inventory().founded()) {
-            refresh();
-        } else {
+        refresh();
+        if (!inventory().founded()) {
             // No server of a new ensemble starts unless every host is ready.
             onEveryMember(HostSetup.Action.INSTALL);
         }

@@ -93,8 +93,9 @@ abstract class MemberChangeCommand extends DirectoryCommand {
     }
 
     /** Prepares the host before the membership changes, so that a mistyped name leaves no observer behind. */
-    private Server install(ManagedEnsemble ensemble, String host) throws OperationException, IOException, InterruptedException {
-report("Preparing " + host + ".");
+    private Server install(ManagedEnsemble ensemble, String host)
+            throws OperationException, IOException, InterruptedException {
+        report("Preparing " + host + ".");
         ensemble.directory().save(ensemble.inventory().withHost(host));
         Server server = ensemble.inventory().find(host).orElseThrow();
         setUp(ensemble, server, HostSetup.Action.INSTALL);
@@ -137,7 +138,10 @@ report("Preparing " + host + ".");
         Member added = joining == null ? null : parse(joining);
         MemberChange change = new MemberChange(
                 runner,
-                new Network(null, ManagedEnsemble.TIMEOUT_MILLIS, connection.client().access()),
+                new Network(
+                        null,
+                        ManagedEnsemble.TIMEOUT_MILLIS,
+                        connection.client().access()),
                 connection.addresses());
         Configuration current = change.current();
         String leaving = leaving();

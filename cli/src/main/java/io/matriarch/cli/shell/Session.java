@@ -174,7 +174,7 @@ final class Session implements AutoCloseable {
                     "SASL login with the JAAS configuration failed; continuing without SASL",
                     Map.of("login", "FAILED"));
         } else if (event.getState() == Watcher.Event.KeeperState.Disconnected && zooKeeper != null) {
-// With TLS, the client can also report a disconnect while it closes the session.
+            // With TLS, the client can also report a disconnect while it closes the session.
             screen.printNotification("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
         }
     }

@@ -1,26 +1,25 @@
 package io.matriarch.cli.secured;
 
-import java.nio.file.Files;
+import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.process.ProcessResult;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import org.apache.zookeeper.client.ZKClientConfig;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import org.apache.zookeeper.common.ClientX509Util;
-import javax.net.SocketFactory;
-import static io.matriarch.harness.await.Await.await;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ClientX509Util;
 
 /** A user of a {@link SecuredEnsemble}. Commands get only its context. Its other requests use ZooKeeper's client and the JDK's. */
 final class Caller {
@@ -61,7 +60,8 @@ final class Caller {
 
     /** Like {@link #run}, for a command that uses the admin port. Without TLS, its context also needs the superuser's password. */
     String runOverHttp(String line, Object... arguments) throws IOException {
-        Path context = Files.writeString(ensemble.directory.resolve("http.properties"),
+        Path context = Files.writeString(
+                ensemble.directory.resolve("http.properties"),
                 Files.readString(context()) + (ensemble.mode.hasTls() ? "" : "matriarch.auth=digest:super.auth\n"));
         return ensemble.terminal.run(context, "", line, arguments).checked().output();
     }
@@ -96,11 +96,21 @@ final class Caller {
     Map<String, String> clientSettings() {
         return ensemble.mode.hasTls()
                 ? Map.of(
-                        "zookeeper.client.secure", "true",
-                        "zookeeper.clientCnxnSocket", NETTY,
-                        "zookeeper.ssl.keyStore.location", ensemble.directory.resolve(name + ".pem").toString(),
-                        "zookeeper.ssl.trustStore.location", ensemble.directory.resolve("server-ca.pem").toString())
-                : Map.of("zookeeper.clientCnxnSocket", NETTY, "zookeeper.sasl.clientconfig", name, "zookeeper.fips-mode", "false");
+                        "zookeeper.client.secure",
+                        "true",
+                        "zookeeper.clientCnxnSocket",
+                        NETTY,
+                        "zookeeper.ssl.keyStore.location",
+                        ensemble.directory.resolve(name + ".pem").toString(),
+                        "zookeeper.ssl.trustStore.location",
+                        ensemble.directory.resolve("server-ca.pem").toString())
+                : Map.of(
+                        "zookeeper.clientCnxnSocket",
+                        NETTY,
+                        "zookeeper.sasl.clientconfig",
+                        name,
+                        "zookeeper.fips-mode",
+                        "false");
     }
 
     /** Sends a four-letter word. */
@@ -118,13 +128,15 @@ final class Caller {
     }
 
     Reply send(String method, String url, String body) throws Exception {
-        var response = http().send(request(method, url, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
+        var response = http().send(
+                        request(method, url, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
         return new Reply(response.statusCode(), response.body());
     }
 
     /** Opens a streaming response. */
     Stream<String> lines(String url) throws Exception {
-        return http().send(request("GET", url, ""), HttpResponse.BodyHandlers.ofLines()).body();
+        return http().send(request("GET", url, ""), HttpResponse.BodyHandlers.ofLines())
+                .body();
     }
 
     /** Over HTTPS, the certificate is the only credential. Otherwise the user sends its password. */
@@ -132,11 +144,12 @@ final class Caller {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
                 .timeout(SecuredEnsemble.BOUND)
                 .method(method, HttpRequest.BodyPublishers.ofString(body, StandardCharsets.ISO_8859_1));
-        String password = switch (name) {
-            case "admin" -> SecurityMode.SUPERUSER;
-            case "owner" -> SecuredEnsemble.SIGN_IN;
-            default -> name + ":password";
-        };
+        String password =
+                switch (name) {
+                    case "admin" -> SecurityMode.SUPERUSER;
+                    case "owner" -> SecuredEnsemble.SIGN_IN;
+                    default -> name + ":password";
+                };
         if (url.startsWith("http:") && url.contains("/api/")) {
             request.header("X-ZooKeeper-Auth", "digest:" + password);
         } else if (url.startsWith("http:")) {
@@ -147,7 +160,10 @@ final class Caller {
 
     private HttpClient http() throws Exception {
         if (http == null) {
-            http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls()).build();
+            http = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .sslContext(tls())
+                    .build();
         }
         return http;
     }

@@ -3,6 +3,7 @@ package io.matriarch.cli.secured;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.Launchers;
+import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,10 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine;
 
-import io.matriarch.wire.client.OpCode;
-import org.junit.platform.commons.support.ReflectionSupport;
 /** Lists what the product offers, from its command tree, its sources and its manual, in the form of {@link Covers}. */
 final class Inventory {
     private static final String SERVER = "server/src/main/java/io/matriarch/server/";
@@ -40,7 +40,8 @@ final class Inventory {
         return parent.getSubcommands().values().stream().distinct().flatMap(command -> {
             String name = prefix + " " + command.getCommandName();
             boolean isOnlyAGroup = !command.getSubcommands().isEmpty()
-                    && command.getCommandSpec().options().stream().allMatch(option -> option.usageHelp() || option.versionHelp());
+                    && command.getCommandSpec().options().stream()
+                            .allMatch(option -> option.usageHelp() || option.versionHelp());
             return Stream.concat(isOnlyAGroup ? Stream.empty() : Stream.of(name), commandsBelow(name, command));
         });
     }
@@ -53,16 +54,21 @@ final class Inventory {
         List<String> routes = new ArrayList<>(List.of("admin /commands", "admin /console/"));
         routes.addAll(find("admin ", read(SERVER + "admin/AdminPort.java"), "case \"(/[^\"]*)\""));
         constant("admin.DatabaseCommands", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
-        var names = ReflectionSupport.findMethod(serverClass("admin.Commands"), "names").orElseThrow();
+        var names = ReflectionSupport.findMethod(serverClass("admin.Commands"), "names")
+                .orElseThrow();
         ((List<?>) ReflectionSupport.invokeMethod(names, null)).forEach(name -> routes.add("admin /commands/" + name));
         return routes;
     }
 
     static List<String> consoleRoutes() throws IOException {
-        JsonNode paths = new JsonMapper().readTree(read("console/src/main/resources/io/matriarch/console/openapi.json")).get("paths");
+        JsonNode paths = new JsonMapper()
+                .readTree(read("console/src/main/resources/io/matriarch/console/openapi.json"))
+                .get("paths");
         List<String> routes = new ArrayList<>();
-        paths.fieldNames().forEachRemaining(path -> paths.get(path).fieldNames().forEachRemaining(
-                method -> routes.add("console " + method.toUpperCase(Locale.ROOT) + " " + path.replace("{id}", "1"))));
+        paths.fieldNames().forEachRemaining(path -> paths.get(path)
+                .fieldNames()
+                .forEachRemaining(method ->
+                        routes.add("console " + method.toUpperCase(Locale.ROOT) + " " + path.replace("{id}", "1"))));
         return routes;
     }
 
@@ -72,28 +78,38 @@ final class Inventory {
 
     /** Returns the routes of {@code --metrics} and {@code --http}. */
     static List<String> endpoints() {
-        return find("endpoint ", read(CLI + "metrics/MetricsEndpoint.java") + read(CLI + "elect/LeaderEndpoint.java"), "\"(/\\w+)\"");
+        return find(
+                "endpoint ",
+                read(CLI + "metrics/MetricsEndpoint.java") + read(CLI + "elect/LeaderEndpoint.java"),
+                "\"(/\\w+)\"");
     }
 
     /** Returns each section of the page on disasters, and each section of another page that has executable steps. */
     static List<String> runbooks() throws IOException {
         List<String> runbooks = new ArrayList<>(find("runbook ", read("docs/disaster-recovery.md"), "(?m)^## (.*)"));
-        runbooks.addAll(find("runbook ", read("docs/operations.md"), "(?m)^## (Rolling restart|Changing the membership)$"));
+        runbooks.addAll(
+                find("runbook ", read("docs/operations.md"), "(?m)^## (Rolling restart|Changing the membership)$"));
         try (Stream<Path> pages = Files.list(Path.of("../docs"))) {
             pages.filter(page -> page.toString().endsWith(".md"))
-                    .flatMap(page -> Stream.of(read("docs/" + page.getFileName()).split("\n## ")))
-                    .filter(section -> section.contains("```sh\n# On server") || section.contains("```sh\n# On each server"))
+                    .flatMap(
+                            page -> Stream.of(read("docs/" + page.getFileName()).split("\n## ")))
+                    .filter(section ->
+                            section.contains("```sh\n# On server") || section.contains("```sh\n# On each server"))
                     .forEach(section -> runbooks.add("runbook " + section.substring(0, section.indexOf('\n'))));
         }
         return runbooks;
     }
 
     static List<String> opcodes() {
-        return Stream.of(OpCode.class.getFields()).map(field -> "opcode " + field.getName()).toList();
+        return Stream.of(OpCode.class.getFields())
+                .map(field -> "opcode " + field.getName())
+                .toList();
     }
 
     static List<String> fourLetterWords() {
-        return constant("internal.words.FourLetterWords", "KNOWN").map(Object::toString).toList();
+        return constant("internal.words.FourLetterWords", "KNOWN")
+                .map(Object::toString)
+                .toList();
     }
 
     private static Stream<?> constant(String type, String name) {
@@ -111,6 +127,10 @@ final class Inventory {
     }
 
     private static List<String> find(String prefix, String text, String regex) {
-        return Pattern.compile(regex).matcher(text).results().map(match -> prefix + match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> prefix + match.group(1))
+                .toList();
     }
 }

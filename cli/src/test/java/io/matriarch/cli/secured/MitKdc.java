@@ -1,5 +1,8 @@
 package io.matriarch.cli.secured;
 
+import static io.matriarch.harness.await.Await.await;
+
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
@@ -9,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import io.matriarch.harness.ensemble.FreePorts;
-import static io.matriarch.harness.await.Await.await;
 /** The KDC of MIT Kerberos, from Debian's krb5-kdc and krb5-admin-server, on the loopback. It needs no root and reads nothing in /etc. */
 final class MitKdc implements AutoCloseable {
     private final Path directory;
@@ -38,10 +39,16 @@ final class MitKdc implements AutoCloseable {
                 """.formatted(FreePorts.next(), directory));
         command("kdb5_util", "create", "-s", "-P", "master").run().checked();
         for (String principal : principals) {
-            command("kadmin.local", "-p", "test", "addprinc", "-randkey", principal).run().checked();
+            command("kadmin.local", "-p", "test", "addprinc", "-randkey", principal)
+                    .run()
+                    .checked();
         }
-        command("kadmin.local", "-p", "test", "ktadd", "-k", "keytab").arguments(principals).run().checked();
-        process = command("krb5kdc", "-n").outputTo(directory.resolve("kdc.log")).start();
+        command("kadmin.local", "-p", "test", "ktadd", "-k", "keytab")
+                .arguments(principals)
+                .run()
+                .checked();
+        process =
+                command("krb5kdc", "-n").outputTo(directory.resolve("kdc.log")).start();
         await().until(process::output, log -> log.contains("commencing operation"));
     }
 

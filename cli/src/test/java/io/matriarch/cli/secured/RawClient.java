@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.jute.InputArchive;
 import org.apache.jute.OutputArchive;
-import org.apache.zookeeper.client.ZKClientConfig;
-
+import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.jute.Record;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.proto.RequestHeader;
 
 /** ZooKeeper's client, which can also send any opcode. */
@@ -32,7 +31,8 @@ final class RawClient extends ZooKeeper {
                 throw new UnsupportedOperationException();
             }
         };
-        return KeeperException.Code.get(cnxn.submitRequest(new RequestHeader(0, opcode), body, null, null).getErr());
+        return KeeperException.Code.get(cnxn.submitRequest(new RequestHeader(0, opcode), body, null, null)
+                .getErr());
     }
 
     private static void write(OutputArchive out, Object field) throws IOException {

@@ -1,16 +1,27 @@
 package io.matriarch.cli.secured;
 
+import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
+import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
+import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.matriarch.admin.connection.Address;
+import io.matriarch.admin.connection.Network;
+import io.matriarch.admin.discovery.LeaderTransfer;
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.will.SessionCloser;
-import java.net.InetSocketAddress;
-
-import io.matriarch.admin.discovery.LeaderTransfer;
-
 import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.wire.client.OpCode;
 import java.io.Console;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,35 +29,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.OpResult;
-import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.AddWatchMode;
-import org.apache.zookeeper.ZKUtil;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import io.matriarch.wire.client.OpCode;
-import io.matriarch.admin.connection.Network;
-import io.matriarch.admin.connection.Address;
-import org.junit.jupiter.api.Order;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import static io.matriarch.harness.await.Await.await;
-import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
-import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
-import org.apache.zookeeper.KeeperException.Code;
 
 /** Tries each way to read or write data as an authenticated stranger, who is refused, and then as a caller who has the permission. */
 @VerifyTier
@@ -82,15 +80,18 @@ class SecuredAccessTest extends SecuredFixture {
     void request(String name, String body) throws Exception {
         int opcode = OpCode.class.getField(name).getInt(null);
         String path = newSubtree();
-        try (RawClient denied = stranger.connect(); RawClient allowed = owner.connect()) {
+        try (RawClient denied = stranger.connect();
+                RawClient allowed = owner.connect()) {
             Stat before = allowed.exists(path, false);
-            List<Object> fields = Stream.of(body.split(" ")).<Object>map(word -> switch (word) {
-                case "true", "false" -> Boolean.valueOf(word);
-                case "ACL" -> ZooDefs.Ids.OPEN_ACL_UNSAFE.get(0);
-                case "STAT" -> before;
-                case "TTL" -> 60_000L;
-                default -> word.matches("\\d+") ? Integer.valueOf(word) : word.replace("$P", path);
-            }).toList();
+            List<Object> fields = Stream.of(body.split(" "))
+                    .<Object>map(word -> switch (word) {
+                        case "true", "false" -> Boolean.valueOf(word);
+                        case "ACL" -> ZooDefs.Ids.OPEN_ACL_UNSAFE.get(0);
+                        case "STAT" -> before;
+                        case "TTL" -> 60_000L;
+                        default -> word.matches("\\d+") ? Integer.valueOf(word) : word.replace("$P", path);
+                    })
+                    .toList();
 
             assertThat(denied.send(opcode, fields)).isEqualTo(Code.NOAUTH);
             assertThat(allowed.exists(path, false)).isEqualTo(before);
@@ -102,14 +103,20 @@ class SecuredAccessTest extends SecuredFixture {
     @Covers({"opcode MULTI", "opcode CHECK", "opcode MULTI_READ"})
     void multi() throws Exception {
         String path = newSubtree();
-        try (RawClient denied = stranger.connect(); RawClient allowed = owner.connect()) {
+        try (RawClient denied = stranger.connect();
+                RawClient allowed = owner.connect()) {
             for (Op read : List.of(Op.getData(path), Op.getChildren(path))) {
-                assertThat(denied.multi(List.of(read))).containsExactly(new OpResult.ErrorResult(Code.NOAUTH.intValue()));
+                assertThat(denied.multi(List.of(read)))
+                        .containsExactly(new OpResult.ErrorResult(Code.NOAUTH.intValue()));
                 assertThat(allowed.multi(List.of(read)).get(0).getType()).isEqualTo(read.getType());
             }
-            for (Op write : List.of(Op.check(path, 0), Op.setData(path, null, 0),
-                    Op.create(path + "/new", null, ensemble.ownerAcl(), CreateMode.PERSISTENT), Op.delete(path + "/new", 0))) {
-                assertThatThrownBy(() -> denied.multi(List.of(write))).isInstanceOf(KeeperException.NoAuthException.class);
+            for (Op write : List.of(
+                    Op.check(path, 0),
+                    Op.setData(path, null, 0),
+                    Op.create(path + "/new", null, ensemble.ownerAcl(), CreateMode.PERSISTENT),
+                    Op.delete(path + "/new", 0))) {
+                assertThatThrownBy(() -> denied.multi(List.of(write)))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
                 allowed.multi(List.of(write));
             }
         }
@@ -119,10 +126,12 @@ class SecuredAccessTest extends SecuredFixture {
     @Test
     @Covers("opcode DELETE_CONTAINER")
     void deleteContainer() throws Exception {
-        try (RawClient denied = stranger.connect(); RawClient allowed = owner.connect()) {
+        try (RawClient denied = stranger.connect();
+                RawClient allowed = owner.connect()) {
             String path = allowed.create("/app/box", new byte[0], ensemble.ownerAcl(), CreateMode.CONTAINER);
             long unprefixed = ByteBuffer.wrap(path.getBytes(UTF_8)).getLong();
-            assertThat(denied.send(OpCode.DELETE_CONTAINER, List.of(unprefixed))).isNotEqualTo(Code.OK);
+            assertThat(denied.send(OpCode.DELETE_CONTAINER, List.of(unprefixed)))
+                    .isNotEqualTo(Code.OK);
             assertThat(ensemble.read(path)).isNotNull();
         }
     }
@@ -130,7 +139,8 @@ class SecuredAccessTest extends SecuredFixture {
     @Test
     @Covers("opcode GET_EPHEMERALS")
     void ephemerals() throws Exception {
-        try (RawClient denied = stranger.connect(); RawClient allowed = activeOwner()) {
+        try (RawClient denied = stranger.connect();
+                RawClient allowed = activeOwner()) {
             assertThat(denied.getEphemerals("/")).isEmpty();
             assertThat(allowed.getEphemerals("/")).hasSize(1);
         }
@@ -141,7 +151,9 @@ class SecuredAccessTest extends SecuredFixture {
     @ValueSource(strings = {"digest", "x509", "sasl", "super"})
     void claimingTheOwnersName(String scheme) throws Exception {
         try (RawClient denied = stranger.connect()) {
-            denied.addAuthInfo(scheme, (scheme.equals("digest") ? "owner:wrong" : mode.id("owner").getId()).getBytes(UTF_8));
+            denied.addAuthInfo(
+                    scheme,
+                    (scheme.equals("digest") ? "owner:wrong" : mode.id("owner").getId()).getBytes(UTF_8));
             assertThatThrownBy(() -> denied.getData(ZNODE, false, null)).isInstanceOf(KeeperException.class);
         }
     }
@@ -150,7 +162,8 @@ class SecuredAccessTest extends SecuredFixture {
     @Covers("opcode SASL")
     void clientWithoutCredentials() throws Exception {
         List<String> lines = Files.readAllLines(stranger.context()).stream()
-                .filter(line -> !line.startsWith("zookeeper.ssl.keyStore") && !line.startsWith("zookeeper.sasl")).toList();
+                .filter(line -> !line.startsWith("zookeeper.ssl.keyStore") && !line.startsWith("zookeeper.sasl"))
+                .toList();
         ProcessResult result = ensemble.terminal.run(Files.write(newPath(), lines), "", "shell ls /");
         assertRefused(result, mode.hasTls() ? "certificate" : "SASL|authenticat");
         assertThat(stranger.run("shell ls /")).contains("app");
@@ -169,8 +182,10 @@ class SecuredAccessTest extends SecuredFixture {
             String closed = ZNODE + opcode + caller.name;
             String open = "/app/" + opcode + caller.name;
             List<String> seen = new CopyOnWriteArrayList<>();
-            Watcher watcher = event -> seen.add(event.getPath() == null ? event.getState().name() : event.getPath());
-            try (RawClient client = caller.connect(); RawClient writer = owner.connect()) {
+            Watcher watcher =
+                    event -> seen.add(event.getPath() == null ? event.getState().name() : event.getPath());
+            try (RawClient client = caller.connect();
+                    RawClient writer = owner.connect()) {
                 if (isPersistent) {
                     client.addWatch("/", watcher, AddWatchMode.PERSISTENT_RECURSIVE);
                 } else {
@@ -191,14 +206,15 @@ class SecuredAccessTest extends SecuredFixture {
         }
     }
 
-    
-
     @Test
     void noFourLetterWordRevealsZnodesOrSessions() throws Exception {
         try (RawClient client = activeOwner()) {
             for (String word : Inventory.fourLetterWords()) {
-                assertThat(stranger.word(1, word.equals("lead") ? "lead\n" : word)).as(word).isNotEmpty()
-                        .doesNotContainPattern(HIDDEN).doesNotContain(Long.toHexString(client.getSessionId()));
+                assertThat(stranger.word(1, word.equals("lead") ? "lead\n" : word))
+                        .as(word)
+                        .isNotEmpty()
+                        .doesNotContainPattern(HIDDEN)
+                        .doesNotContain(Long.toHexString(client.getSessionId()));
             }
         }
     }
@@ -209,7 +225,9 @@ class SecuredAccessTest extends SecuredFixture {
             List<String> revealing = new ArrayList<>();
             for (String route : Inventory.adminRoutes()) {
                 String url = route.replace("admin ", ensemble.adminUrl(1));
-                assertThat(stranger.get(url).body()).as(url).doesNotContainPattern(HIDDEN)
+                assertThat(stranger.get(url).body())
+                        .as(url)
+                        .doesNotContainPattern(HIDDEN)
                         .doesNotContain(DigestAuthenticationProvider.generateDigest(SecurityMode.SUPERUSER));
                 if (admin.get(url).body().contains(client.getEphemerals().get(0))) {
                     revealing.add(route);
@@ -220,8 +238,18 @@ class SecuredAccessTest extends SecuredFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot", "session_record", "environment", "system_properties", "initial_configuration",
-        "set_trace_mask?traceMask=1", "stat_reset", "connection_stat_reset", "observer_connection_stat_reset"})
+    @ValueSource(
+            strings = {
+                "snapshot",
+                "session_record",
+                "environment",
+                "system_properties",
+                "initial_configuration",
+                "set_trace_mask?traceMask=1",
+                "stat_reset",
+                "connection_stat_reset",
+                "observer_connection_stat_reset"
+            })
     void commandOfAdministrators(String command) throws Exception {
         String url = ensemble.adminUrl(1) + "/commands/" + command;
         stranger.get(url).assertRefused();
@@ -258,7 +286,8 @@ class SecuredAccessTest extends SecuredFixture {
 
     @Test
     void separateConsoleDoesNotWriteWithItsOwnIdentity() throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(separateConsole() + "/znode?version=-1&path=" + ZNODE)).DELETE();
+        var request = HttpRequest.newBuilder(URI.create(separateConsole() + "/znode?version=-1&path=" + ZNODE))
+                .DELETE();
         var response = HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
         assertThat(ensemble.read(ZNODE)).isEqualTo(DATA);
@@ -290,8 +319,10 @@ class SecuredAccessTest extends SecuredFixture {
     void consoleEvents() throws Exception {
         for (Console console : consoles()) {
             String url = console.api() + "/events?path=/";
-            
-            try (Stream<String> denied = stranger.lines(url); Stream<String> allowed = owner.lines(url); RawClient writer = admin.connect()) {
+
+            try (Stream<String> denied = stranger.lines(url);
+                    Stream<String> allowed = owner.lines(url);
+                    RawClient writer = admin.connect()) {
                 newSubtree();
                 writer.create("/public", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
                 assertThat(readUntil(denied, "/public")).doesNotContainPattern(HIDDEN);
@@ -305,35 +336,56 @@ class SecuredAccessTest extends SecuredFixture {
     void historyAndSessionsInTheBuiltInConsole() throws Exception {
         String path = newSubtree();
         try (RawClient client = owner.connect()) {
-            await().until(() -> builtIn().send("GET", "/history?path=" + path, "").ok(), body -> body.contains("hidden-name"));
-            assertThat(stranger.get(builtIn().api() + "/history?path=" + path).body()).doesNotContainPattern(HIDDEN);
-            String data = "/history/data?path=" + path + "&zxid=0x" + Long.toHexString(client.exists(path, false).getCzxid());
+            await().until(
+                            () -> builtIn()
+                                    .send("GET", "/history?path=" + path, "")
+                                    .ok(),
+                            body -> body.contains("hidden-name"));
+            assertThat(stranger.get(builtIn().api() + "/history?path=" + path).body())
+                    .doesNotContainPattern(HIDDEN);
+            String data = "/history/data?path=" + path + "&zxid=0x"
+                    + Long.toHexString(client.exists(path, false).getCzxid());
             assertThat(stranger.get(builtIn().api() + data).status()).isIn(401, 403, 404);
             assertThat(builtIn().send("GET", data, "").ok()).contains(DATA);
-            assertOnlyTheUserMay(new Console(builtIn().api(), admin), "DELETE /sessions?session=0x" + Long.toHexString(client.getSessionId()), "");
+            assertOnlyTheUserMay(
+                    new Console(builtIn().api(), admin),
+                    "DELETE /sessions?session=0x" + Long.toHexString(client.getSessionId()),
+                    "");
         }
     }
 
     @Test
-    @Covers({"console GET /leader", "console GET /candidates", "console POST /leader/run", "console POST /leader/pause",
-        "console POST /leader/resume", "console POST /leader/step-down"})
+    @Covers({
+        "console GET /leader",
+        "console GET /candidates",
+        "console POST /leader/run",
+        "console POST /leader/pause",
+        "console POST /leader/resume",
+        "console POST /leader/step-down"
+    })
     void leaderRequests() throws Exception {
         try (Terminal.Daemon job = startJob()) {
-            for (String command : List.of("leader", "leader pause", "leader resume", "leader run", "leader step-down")) {
+            for (String command :
+                    List.of("leader", "leader pause", "leader resume", "leader run", "leader step-down")) {
                 assertRefused(stranger.attempt(command, "--path", JOB), "permission|denied");
             }
             for (Console console : consoles()) {
                 assertThat(stranger.get(console.api() + "/candidates").body()).doesNotContain(JOB);
                 assertOnlyTheUserMay(console, "GET /leader?path=" + JOB_ELECTION, "");
-for (String request : List.of( "GET /candidates", "POST /leader/pause", "POST /leader/resume")) {
+                for (String request : List.of("GET /candidates", "POST /leader/pause", "POST /leader/resume")) {
                     assertOnlyTheUserMay(console, request + "?path=" + JOB, "");
                 }
-                stranger.send("POST", console.api() + "/leader/run?path=" + JOB, "").assertRefused();
-                stranger.send("POST", console.api() + "/leader/step-down?path=" + JOB, "").assertRefused();
+                stranger.send("POST", console.api() + "/leader/run?path=" + JOB, "")
+                        .assertRefused();
+                stranger.send("POST", console.api() + "/leader/step-down?path=" + JOB, "")
+                        .assertRefused();
             }
-            try (RawClient denied = stranger.connect(); RawClient allowed = owner.connect()) {
-                assertThat(ZKUtil.listSubTreeBFS(allowed, JOB)).hasSizeGreaterThan(1)
-                        .allSatisfy(path -> assertThat(denied.send(OpCode.GET_DATA, List.of(path, false))).isEqualTo(Code.NOAUTH));
+            try (RawClient denied = stranger.connect();
+                    RawClient allowed = owner.connect()) {
+                assertThat(ZKUtil.listSubTreeBFS(allowed, JOB))
+                        .hasSizeGreaterThan(1)
+                        .allSatisfy(path -> assertThat(denied.send(OpCode.GET_DATA, List.of(path, false)))
+                                .isEqualTo(Code.NOAUTH));
             }
             assertThat(job.process().output()).isEmpty();
             owner.run("leader run --path", JOB);
@@ -350,26 +402,33 @@ for (String request : List.of( "GET /candidates", "POST /leader/pause", "POST /l
             sidecar.awaitText("listening");
             for (String route : List.of("/election", "/lock")) {
                 assertThat(readUntil(stranger.lines("http://" + address + route + "?path=/app"), "permission"))
-                        .doesNotContain("\"leading\"").doesNotContainPattern(HIDDEN);
+                        .doesNotContain("\"leading\"")
+                        .doesNotContainPattern(HIDDEN);
                 readUntil(stranger.lines("http://" + address + route + "?path=/own" + route), "\"leading\"");
             }
         }
     }
 
     @Test
-void willWithTheWrongPassword_closesNothing() throws Exception {
-try (RawClient client = owner.connect()) {
-String path = client.create("/app/mine", new byte[0], ensemble.ownerAcl(), CreateMode.EPHEMERAL);
-List<InetSocketAddress> servers = List.of(InetSocketAddress.createUnresolved("localhost", ensemble.port("client2")));
-SessionCloser closer = new SessionCloser(Runnable::run, Context.read(stranger.context()).access().login(), servers);
-assertThat(closer.close(new LastWill(client.getSessionId(), new byte[16], 60_000, servers, mode.hasTls()))).as("answered").isTrue();
-assertThat(client.setData(path, new byte[1], -1).getEphemeralOwner()).isEqualTo(client.getSessionId());
-}
-}
+    void willWithTheWrongPassword_closesNothing() throws Exception {
+        try (RawClient client = owner.connect()) {
+            String path = client.create("/app/mine", new byte[0], ensemble.ownerAcl(), CreateMode.EPHEMERAL);
+            List<InetSocketAddress> servers =
+                    List.of(InetSocketAddress.createUnresolved("localhost", ensemble.port("client2")));
+            SessionCloser closer = new SessionCloser(
+                    Runnable::run, Context.read(stranger.context()).access().login(), servers);
+            assertThat(closer.close(new LastWill(client.getSessionId(), new byte[16], 60_000, servers, mode.hasTls())))
+                    .as("answered")
+                    .isTrue();
+            assertThat(client.setData(path, new byte[1], -1).getEphemeralOwner())
+                    .isEqualTo(client.getSessionId());
+        }
+    }
 
-@Test
-void elect() throws Exception {
-        try (Terminal.Daemon elect = stranger.start("elect --path /app -- echo started").awaitText("permission")) {
+    @Test
+    void elect() throws Exception {
+        try (Terminal.Daemon elect =
+                stranger.start("elect --path /app -- echo started").awaitText("permission")) {
             assertThat(elect.process().output()).isEmpty();
         }
     }
@@ -380,7 +439,8 @@ void elect() throws Exception {
             Path copy = Files.createDirectory(newPath());
             assertRefused(caller.attempt("backup --to", copy), "certificate|SASL|rejected");
             try (Stream<Path> files = Files.walk(copy)) {
-                assertThat(files.map(file -> file.getFileName().toString())).noneMatch(name -> name.matches("(snapshot|log)\\..*"));
+                assertThat(files.map(file -> file.getFileName().toString()))
+                        .noneMatch(name -> name.matches("(snapshot|log)\\..*"));
             }
             assertRefused(caller.attempt("ensemble verify --leader-only"), "certificate|SASL|rejected");
         }
@@ -398,8 +458,10 @@ void elect() throws Exception {
         admin.run("backup --to", backup);
         owner.run("shell deleteall", path);
 
-        assertThat(stranger.run("history --from", backup, path)).doesNotContain(mode.id("owner").getId());
-        assertThat(admin.runOverHttp("history --from", backup, path)).contains(mode.id("owner").getId());
+        assertThat(stranger.run("history --from", backup, path))
+                .doesNotContain(mode.id("owner").getId());
+        assertThat(admin.runOverHttp("history --from", backup, path))
+                .contains(mode.id("owner").getId());
 
         Object[] source = {"--yes", "--at", "latest", "--from", backup, "--save-dir", ensemble.directory};
         assertRefused(stranger.attempt("restore --path " + path, source), "permission|denied");
@@ -451,20 +513,26 @@ void elect() throws Exception {
 
     /** Makes the request that the command makes from another host. A server does not ask callers on its own host for credentials. */
     private String transferAs(Caller caller, int target) throws Exception {
-        Network network = new Network(null, 60_000, Context.read(caller.context()).access());
-        return LeaderTransfer.requestAsAdministrator(network, new Address("localhost", ensemble.port("client" + ensemble.leader())), target);
+        Network network =
+                new Network(null, 60_000, Context.read(caller.context()).access());
+        return LeaderTransfer.requestAsAdministrator(
+                network, new Address("localhost", ensemble.port("client" + ensemble.leader())), target);
     }
 
     private static void assertRefused(ProcessResult result, String reason) {
         assertThat(result.exitCode()).as("%s", result).isIn(1, 2);
-        assertThat(result.output() + result.errors()).containsPattern("(?i)" + reason).doesNotContain(DATA);
+        assertThat(result.output() + result.errors())
+                .containsPattern("(?i)" + reason)
+                .doesNotContain(DATA);
     }
 
-@Test
-void aConsoleWithAnImplicitContext_needsItsPassword() throws Exception {
-    try (Terminal.Daemon console = admin.start("console --port 0").awaitText("http://.*/\n")) {
-        assertThat(stranger.get(console.process().output().strip() + "api/v1/znode?path=/app").status()).isEqualTo(401);
-        assertThat(console.errors()).containsPattern("password \\S{36}");
+    @Test
+    void aConsoleWithAnImplicitContext_needsItsPassword() throws Exception {
+        try (Terminal.Daemon console = admin.start("console --port 0").awaitText("http://.*/\n")) {
+            assertThat(stranger.get(console.process().output().strip() + "api/v1/znode?path=/app")
+                            .status())
+                    .isEqualTo(401);
+            assertThat(console.errors()).containsPattern("password \\S{36}");
+        }
     }
-}
 }

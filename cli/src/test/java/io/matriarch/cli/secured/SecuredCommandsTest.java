@@ -1,39 +1,37 @@
 package io.matriarch.cli.secured;
 
-import java.time.ZoneOffset;
-import java.util.HashSet;
-import java.util.Set;
-
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZKUtil;
-import org.apache.zookeeper.KeeperException;
-import java.time.LocalDate;
-import java.nio.file.Files;
+import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
+import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
+import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.ElectionSession;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-
 import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
 import io.matriarch.junit.VerifyTier;
 import java.io.Console;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.zookeeper.CreateMode;
-import org.junit.jupiter.api.Order;
-import static io.matriarch.harness.await.Await.await;
-import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
-import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
 /** Runs every command and route against secured ensembles. {@link SecuredRunbooksMatrix} adds the runbooks. */
 @VerifyTier
 class SecuredCommandsTest extends SecuredFixture {
@@ -60,11 +58,10 @@ class SecuredCommandsTest extends SecuredFixture {
     @Covers({"command ensemble status", "command ensemble safe-to-stop"})
     void status() throws Exception {
         // The exit code is not checked, because a slow or full disk of the test machine causes a warning.
-assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 of 3 voters serving");
-        assertThat(admin.run("ensemble safe-to-stop --timeout 60s", ensemble.follower())).contains("2 of 3 voters");
+        assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 of 3 voters serving");
+        assertThat(admin.run("ensemble safe-to-stop --timeout 60s", ensemble.follower()))
+                .contains("2 of 3 voters");
     }
-
-    
 
     @Test
     @Covers("command ensemble transfer-leader")
@@ -76,7 +73,13 @@ assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 
     }
 
     @Test
-    @Covers({"command context add", "command context use", "command context list", "command context show", "command context remove"})
+    @Covers({
+        "command context add",
+        "command context use",
+        "command context list",
+        "command context show",
+        "command context remove"
+    })
     void storedContext() throws Exception {
         assertThat(ensemble.terminal.paste("""
                 export XDG_CONFIG_HOME="$PWD/stored"
@@ -88,7 +91,9 @@ assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 
                 matriarch context show
                 matriarch context remove production
                 if grep -rq production "$XDG_CONFIG_HOME"; then exit 1; fi
-                """)).contains(DATA, ensemble.address(3)).doesNotContain("owner-password");
+                """))
+                .contains(DATA, ensemble.address(3))
+                .doesNotContain("owner-password");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -125,9 +130,15 @@ assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 
     void shell(String verb, String lines, String fact) throws Exception {
         assertThat(lines).contains(verb);
         String path = newSubtree();
-        String script = lines.replace("; ", "\n").replace("$P", path).replace("$FILE", newPath().toString());
-        ProcessResult result = ensemble.terminal.run(owner.context(), script, "shell --wait 60s").checked();
-        assertThat(result.output()).contains(fact.replace("$P", path).replace("$ID", mode.id("owner").getId()));
+        String script = lines.replace("; ", "\n")
+                .replace("$P", path)
+                .replace("$FILE", newPath().toString());
+        ProcessResult result = ensemble.terminal
+                .run(owner.context(), script, "shell --wait 60s")
+                .checked();
+        assertThat(result.output())
+                .contains(
+                        fact.replace("$P", path).replace("$ID", mode.id("owner").getId()));
     }
 
     @Test
@@ -151,41 +162,73 @@ assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 
 
     @Test
     void optionsWorkInPlaceOfAContext() throws Exception {
-        Path onlyQuorum = Files.write(newPath(), Files.readAllLines(admin.context()).stream().filter(line -> line.matches("(?i).*(quorum|krb5).*")).toList());
+        Path onlyQuorum = Files.write(
+                newPath(),
+                Files.readAllLines(admin.context()).stream()
+                        .filter(line -> line.matches("(?i).*(quorum|krb5).*"))
+                        .toList());
         String option = mode.hasTls() ? "--client-configuration" : "--auth";
-        String value = mode.hasTls() ? clientConfiguration(admin).toString() : "digest:" + ensemble.directory.resolve("super.auth");
+        String value = mode.hasTls()
+                ? clientConfiguration(admin).toString()
+                : "digest:" + ensemble.directory.resolve("super.auth");
         String servers = " --servers " + ensemble.addresses();
         Path backup = newPath();
         String path = newSubtree();
-        ensemble.terminal.run(onlyQuorum, "", "backup" + servers, option, value, "--to", backup).checked();
-        ensemble.terminal.run(onlyQuorum, "", "shell --servers " + ensemble.address(1), option, value, "deleteall", path).checked();
- ensemble.terminal.run(onlyQuorum, "", "backup" + servers, option, value, "--to", backup).checked();
+        ensemble.terminal
+                .run(onlyQuorum, "", "backup" + servers, option, value, "--to", backup)
+                .checked();
+        ensemble.terminal
+                .run(onlyQuorum, "", "shell --servers " + ensemble.address(1), option, value, "deleteall", path)
+                .checked();
+        ensemble.terminal
+                .run(onlyQuorum, "", "backup" + servers, option, value, "--to", backup)
+                .checked();
 
-        ProcessResult history = ensemble.terminal.run(onlyQuorum, "", "history " + path + servers, option, value,
-                "--from", backup, "--clients-from", ensemble.adminUrl(1));
-        assertThat(history.checked().output()).contains(mode.hasTls() ? "CN=admin" : "digest:super", option, value).doesNotContain("super-password");
+        ProcessResult history = ensemble.terminal.run(
+                onlyQuorum,
+                "",
+                "history " + path + servers,
+                option,
+                value,
+                "--from",
+                backup,
+                "--clients-from",
+                ensemble.adminUrl(1));
+        assertThat(history.checked().output())
+                .contains(mode.hasTls() ? "CN=admin" : "digest:super", option, value)
+                .doesNotContain("super-password");
     }
 
     @Test
     @Covers("command server")
     void serverCheck() throws Exception {
-        
-        assertThat(ensemble.terminal.onServer(1, "matriarch server --check \"$CFG\" --servers \"$SERVERS\"")).contains("would start").containsPattern("connections.*: [1-9]");
+
+        assertThat(ensemble.terminal.onServer(1, "matriarch server --check \"$CFG\" --servers \"$SERVERS\""))
+                .contains("would start")
+                .containsPattern("connections.*: [1-9]");
     }
 
     @Test
-    @Covers({"command elect", "command leader", "command leader step-down", "endpoint /leader", "console POST /leader/step-down"})
+    @Covers({
+        "command elect",
+        "command leader",
+        "command leader step-down",
+        "endpoint /leader",
+        "console POST /leader/step-down"
+    })
     void election() throws Exception {
         String path = newSubtree() + "/election";
         String elect = "elect --session-timeout 10m --path " + path + " --data ";
         String http = "127.0.0.1:" + ensemble.port("elect");
-        try (Terminal.Daemon first = owner.start(elect + "first -- sh -c", "echo started; exec sleep 600").awaitText("(?m)^started$");
+        try (Terminal.Daemon first = owner.start(elect + "first -- sh -c", "echo started; exec sleep 600")
+                        .awaitText("(?m)^started$");
                 Terminal.Daemon second = owner.start(elect + "second --http", http)) {
             String api = separateConsole();
             awaitCandidates(path, 2);
             assertThat(owner.run("leader --path", path)).contains("first");
             owner.run("leader step-down --path", path);
-            assertThat(owner.run("leader --path", path).lines().findFirst().orElseThrow()).contains("second");
+            assertThat(owner.run("leader --path", path).lines().findFirst().orElseThrow())
+                    .contains("second");
             awaitCandidates(path, 2);
             owner.send("POST", api + "/leader/step-down?path=" + path, "").ok();
             first.awaitText("(?ms)^started$.*^started$");
@@ -195,68 +238,90 @@ assertThat(admin.attempt("ensemble status --timeout 60s").output()).contains("3 
             first.process().kill();
             await().until(() -> owner.get("http://" + http + "/leader").status() == 200);
             // A clean stop would wait for the lease that the response has promised.
-second.process().close();
+            second.process().close();
         }
     }
 
     @Test
-void jobOfOneApplication_obeysOnlyTheAdministrator_andLeavesALastWill() throws Exception {
-String path = "/app/parent/job";
-String month = Integer.toString(LocalDate.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
-Path context = Files.copy(owner.context(), newPath());
-Object[] arguments = {"--context", context, "--cron", "0 0 1 " + month + " *", "--", "printenv", "MATRIARCH_CONTEXT"};
-String elect = "elect --acl auth::cdrwa --session-timeout 10m --path " + path;
-try (RawClient client = owner.connect(); Terminal.Daemon first = owner.start(elect, arguments); Terminal.Daemon second = owner.start(elect, arguments)) {
-awaitSessions(client, "/app/parent", 2);
-for (String request : List.of("pause", "resume", "run", "step-down")) {
-assertThat(stranger.attempt("leader " + request, "--path", path).exitCode()).isNotZero();
-admin.run("leader " + request, "--path", path);
-}
-await().until(() -> (first.process().output() + second.process().output()).contains(context.toString()));
-awaitSessions(client, "/app/parent", 2);
-for (String znode : ZKUtil.listSubTreeBFS(client, "/app/parent")) {
-assertThat(client.getACL(znode, null)).as(znode).containsExactly(new ACL(ZooDefs.Perms.ALL, mode.id("owner")));
-}
-first.process().kill();
-awaitSessions(client, "/app/parent", 1);
-}
-}
+    void jobOfOneApplication_obeysOnlyTheAdministrator_andLeavesALastWill() throws Exception {
+        String path = "/app/parent/job";
+        String month =
+                Integer.toString(LocalDate.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
+        Path context = Files.copy(owner.context(), newPath());
+        Object[] arguments = {
+            "--context", context, "--cron", "0 0 1 " + month + " *", "--", "printenv", "MATRIARCH_CONTEXT"
+        };
+        String elect = "elect --acl auth::cdrwa --session-timeout 10m --path " + path;
+        try (RawClient client = owner.connect();
+                Terminal.Daemon first = owner.start(elect, arguments);
+                Terminal.Daemon second = owner.start(elect, arguments)) {
+            awaitSessions(client, "/app/parent", 2);
+            for (String request : List.of("pause", "resume", "run", "step-down")) {
+                assertThat(stranger.attempt("leader " + request, "--path", path).exitCode())
+                        .isNotZero();
+                admin.run("leader " + request, "--path", path);
+            }
+            await().until(() -> (first.process().output() + second.process().output()).contains(context.toString()));
+            awaitSessions(client, "/app/parent", 2);
+            for (String znode : ZKUtil.listSubTreeBFS(client, "/app/parent")) {
+                assertThat(client.getACL(znode, null))
+                        .as(znode)
+                        .containsExactly(new ACL(ZooDefs.Perms.ALL, mode.id("owner")));
+            }
+            first.process().kill();
+            awaitSessions(client, "/app/parent", 1);
+        }
+    }
 
-/** Waits until this many sessions have ephemeral znodes below {@code root}. */
-private static void awaitSessions(RawClient client, String root, int count) {
-await().atMost(SecuredEnsemble.BOUND).ignoreExceptions().untilAsserted(() -> {
-Set<Long> owners = new HashSet<>();
-for (String znode : ZKUtil.listSubTreeBFS(client, root)) { owners.add(client.exists(znode, false).getEphemeralOwner()); }
-owners.remove(0L);
-assertThat(owners).hasSize(count);
-});
-}
+    /** Waits until this many sessions have ephemeral znodes below {@code root}. */
+    private static void awaitSessions(RawClient client, String root, int count) {
+        await().atMost(SecuredEnsemble.BOUND).ignoreExceptions().untilAsserted(() -> {
+            Set<Long> owners = new HashSet<>();
+            for (String znode : ZKUtil.listSubTreeBFS(client, root)) {
+                owners.add(client.exists(znode, false).getEphemeralOwner());
+            }
+            owners.remove(0L);
+            assertThat(owners).hasSize(count);
+        });
+    }
 
-@Test
-void ownWitness() throws Exception {
-killApplication(newPath());
-}
+    @Test
+    void ownWitness() throws Exception {
+        killApplication(newPath());
+    }
 
-/** Kills a candidate, and waits for its last will. Without a service at the socket, the candidate starts its own witness. */
-private void killApplication(Path socket) throws Exception {
-String path = newSubtree() + "/election";
-try (ChildProcess candidate = ProcessCommand.java(Application.class, "-Dmatriarch.witness=" + socket).arguments(owner.context().toString(), path).start()) {
-candidate.awaitLine("will left");
-awaitCandidates(path, 1);
-candidate.kill();
-awaitCandidates(path, 0);
-}
-}
+    /** Kills a candidate, and waits for its last will. Without a service at the socket, the candidate starts its own witness. */
+    private void killApplication(Path socket) throws Exception {
+        String path = newSubtree() + "/election";
+        try (ChildProcess candidate = ProcessCommand.java(Application.class, "-Dmatriarch.witness=" + socket)
+                .arguments(owner.context().toString(), path)
+                .start()) {
+            candidate.awaitLine("will left");
+            awaitCandidates(path, 1);
+            candidate.kill();
+            awaitCandidates(path, 0);
+        }
+    }
 
-private void awaitCandidates(String path, int count) throws Exception {
+    private void awaitCandidates(String path, int count) throws Exception {
         try (RawClient client = owner.connect()) {
-            await().atMost(SecuredEnsemble.BOUND).ignoreException(KeeperException.NoNodeException.class).until(() -> client.getChildren(path, false), names -> names.size() == count);
+            await().atMost(SecuredEnsemble.BOUND)
+                    .ignoreException(KeeperException.NoNodeException.class)
+                    .until(() -> client.getChildren(path, false), names -> names.size() == count);
         }
     }
 
     @Test
-    @Covers({"command leader run", "command leader pause", "command leader resume", "console POST /leader/run",
-        "console POST /leader/pause", "console POST /leader/resume", "console GET /leader", "console GET /candidates"})
+    @Covers({
+        "command leader run",
+        "command leader pause",
+        "command leader resume",
+        "console POST /leader/run",
+        "console POST /leader/pause",
+        "console POST /leader/resume",
+        "console GET /leader",
+        "console GET /candidates"
+    })
     void job() throws Exception {
         try (Terminal.Daemon job = startJob()) {
             owner.run("leader pause --path", JOB);
@@ -267,10 +332,15 @@ private void awaitCandidates(String path, int count) throws Exception {
             int runs = 1;
             job.awaitText("job ran");
             for (Console console : consoles()) {
-                assertThat(console.send("GET", "/leader?path=" + JOB_ELECTION, "").ok()).contains(Long.toString(job.process().pid()));
-                assertThat(console.send("GET", "/candidates?path=" + JOB, "").ok()).contains("\"runs\"");
+                assertThat(console.send("GET", "/leader?path=" + JOB_ELECTION, "")
+                                .ok())
+                        .contains(Long.toString(job.process().pid()));
+                assertThat(console.send("GET", "/candidates?path=" + JOB, "").ok())
+                        .contains("\"runs\"");
                 for (String request : List.of("pause", "resume", "run")) {
-                    assertThat(console.send("POST", "/leader/" + request + "?path=" + JOB, "").ok()).contains("done");
+                    assertThat(console.send("POST", "/leader/" + request + "?path=" + JOB, "")
+                                    .ok())
+                            .contains("done");
                 }
                 job.awaitText("(job ran\n){" + ++runs + "}");
             }
@@ -278,7 +348,14 @@ private void awaitCandidates(String path, int count) throws Exception {
     }
 
     @Test
-    @Covers({"command sidecar", "sidecar /election", "sidecar /lock", "endpoint /livez", "endpoint /readyz", "endpoint /metrics"})
+    @Covers({
+        "command sidecar",
+        "sidecar /election",
+        "sidecar /lock",
+        "endpoint /livez",
+        "endpoint /readyz",
+        "endpoint /metrics"
+    })
     void sidecar() throws Exception {
         String path = newSubtree();
         String address = "127.0.0.1:" + ensemble.port("sidecar");
@@ -286,7 +363,8 @@ private void awaitCandidates(String path, int count) throws Exception {
         try (Terminal.Daemon sidecar = owner.start("sidecar --listen", address, "--metrics", metrics)) {
             sidecar.awaitText("listening");
             for (String route : List.of("/election", "/lock")) {
-                assertThat(readUntil(owner.lines("http://" + address + route + "?path=" + path + route), "\"leading\"")).contains("fencingToken");
+                assertThat(readUntil(owner.lines("http://" + address + route + "?path=" + path + route), "\"leading\""))
+                        .contains("fencingToken");
             }
             owner.get("http://" + metrics + "/livez").ok();
             await().until(() -> owner.get("http://" + metrics + "/readyz").status() == 200);
@@ -298,9 +376,9 @@ private void awaitCandidates(String path, int count) throws Exception {
     @Covers("command witness")
     void witness() throws Exception {
         Path socket = newPath();
-try (Terminal.Daemon witness = owner.start("witness --socket", socket).awaitText("listening")) {
-killApplication(socket);
-witness.awaitText(": closed");
+        try (Terminal.Daemon witness = owner.start("witness --socket", socket).awaitText("listening")) {
+            killApplication(socket);
+            witness.awaitText(": closed");
         }
     }
 
@@ -349,7 +427,9 @@ witness.awaitText(": closed");
         try (RawClient client = owner.connect(leader)) {
             client.create("/app/ephemeral", null, ensemble.ownerAcl(), CreateMode.EPHEMERAL);
             client.exists(ZNODE, true);
-            assertThat(admin.get(ensemble.adminUrl(leader) + route).ok()).contains(fact).doesNotContainPattern("\"error\" ?: ?\"");
+            assertThat(admin.get(ensemble.adminUrl(leader) + route).ok())
+                    .contains(fact)
+                    .doesNotContainPattern("\"error\" ?: ?\"");
         }
     }
 
@@ -380,15 +460,23 @@ witness.awaitText(": closed");
             """)
     void consoleRead(String route, String fact) throws Exception {
         try (RawClient client = activeOwner()) {
-client.sync(ZNODE);
-for (Console console : consoles()) {
-// The console polls the servers in the background.
-            await(console.api()).until(() -> console.send("GET", route, "").ok(), body -> body.contains(fact));}
+            client.sync(ZNODE);
+            for (Console console : consoles()) {
+                // The console polls the servers in the background.
+                await(console.api()).until(() -> console.send("GET", route, "").ok(), body -> body.contains(fact));
+            }
         }
     }
 
     @Test
-    @Covers({"console POST /znode", "console PUT /znode", "console DELETE /znode", "console PUT /acl", "console POST /multi", "console GET /events"})
+    @Covers({
+        "console POST /znode",
+        "console PUT /znode",
+        "console DELETE /znode",
+        "console PUT /acl",
+        "console POST /multi",
+        "console GET /events"
+    })
     void consoleWrites() throws Exception {
         for (Console console : consoles()) {
             String parent = newSubtree();
@@ -399,10 +487,15 @@ for (Console console : consoles()) {
             readUntil(events, path);
             console.send("PUT", "/znode?version=0&path=" + path, "changed").ok();
             assertThat(ensemble.read(path)).isEqualTo("changed");
-            console.send("PUT", "/acl?version=0&path=" + path, "[{\"scheme\":\"ip\",\"id\":\"127.0.0.1\",\"perms\":\"r\"}]").ok();
+            console.send(
+                            "PUT",
+                            "/acl?version=0&path=" + path,
+                            "[{\"scheme\":\"ip\",\"id\":\"127.0.0.1\",\"perms\":\"r\"}]")
+                    .ok();
             assertThat(owner.run("shell getAcl", path)).contains("127.0.0.1");
             console.send("DELETE", "/znode?version=1&path=" + path, "").ok();
-            console.send("POST", "/multi", "[{\"op\":\"create\",\"path\":\"" + path + "\",\"data\":\"again\"}]").ok();
+            console.send("POST", "/multi", "[{\"op\":\"create\",\"path\":\"" + path + "\",\"data\":\"again\"}]")
+                    .ok();
             assertThat(ensemble.read(path)).isEqualTo("again");
         }
     }
@@ -415,10 +508,13 @@ for (Console console : consoles()) {
         try (RawClient client = owner.connect()) {
             String zxid = "0x" + Long.toHexString(client.exists(path, false).getCzxid());
             await().until(() -> console.send("GET", "/history?path=" + path, "").ok(), body -> body.contains(zxid));
-            assertThat(console.send("GET", "/history/data?path=" + path + "&zxid=" + zxid, "").ok()).contains(DATA);
+            assertThat(console.send("GET", "/history/data?path=" + path + "&zxid=" + zxid, "")
+                            .ok())
+                    .contains(DATA);
 
             client.create(path + "/ephemeral", new byte[0], ensemble.ownerAcl(), CreateMode.EPHEMERAL);
-            admin.send("DELETE", console.api() + "/sessions?session=0x" + Long.toHexString(client.getSessionId()), "").ok();
+            admin.send("DELETE", console.api() + "/sessions?session=0x" + Long.toHexString(client.getSessionId()), "")
+                    .ok();
             await().until(() -> ensemble.read(path + "/ephemeral") == null);
         }
     }
@@ -429,8 +525,11 @@ for (Console console : consoles()) {
 
         public static void main(String[] args) throws Exception {
             Context context = Context.read(Path.of(args[0]));
-            try (ElectionSession session = context.access().apply(ElectionSession.builder(context.servers()))
-                    .ownWitness().sessionTimeout(Duration.ofMinutes(10)).start()) {
+            try (ElectionSession session = context.access()
+                    .apply(ElectionSession.builder(context.servers()))
+                    .ownWitness()
+                    .sessionTimeout(Duration.ofMinutes(10))
+                    .start()) {
                 session.candidacy(args[1]).start();
                 await().until(session::hasLastWill);
                 System.out.println("will left");

@@ -1,5 +1,7 @@
 package io.matriarch.cli.secured;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +10,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Fails if a command, route, runbook or opcode has no case on a secured ensemble, or if a case names one that does not exist. */
 class SecuredCoverageTest {
@@ -26,49 +27,71 @@ class SecuredCoverageTest {
             "they are not requests of clients",
             List.of("opcode NOTIFICATION", "opcode ERROR", "opcode CREATE_SESSION"),
             "they concern only the caller's own session",
-            List.of("opcode PING", "opcode SYNC", "opcode WHO_AM_I", "opcode CHECK_WATCHES", "opcode REMOVE_WATCHES", "opcode CLOSE_SESSION"),
+            List.of(
+                    "opcode PING",
+                    "opcode SYNC",
+                    "opcode WHO_AM_I",
+                    "opcode CHECK_WATCHES",
+                    "opcode REMOVE_WATCHES",
+                    "opcode CLOSE_SESSION"),
             "it is a simulation",
             List.of("console GET /playground"));
 
     /** These commands manage only an ensemble that {@code init} has made. */
-    private static final List<String> OF_ENSEMBLE_LIFE = List.of(
-            "init", "deploy", "app add", "certs status", "certs renew", "certs rotate");
+    private static final List<String> OF_ENSEMBLE_LIFE =
+            List.of("init", "deploy", "app add", "certs status", "certs renew", "certs rotate");
 
     private static final String ENSEMBLE_LIFE_TEST = "dist/src/test/java/io/matriarch/dist/EnsembleLifeIT.java";
 
     @Test
     void everyCommandRouteAndRunbook_runsOnSecuredEnsembles() throws Exception {
-        
+
         Set<String> cases = cases(NEVER_CONNECT, "SecuredCommandsTest", "SecuredRunbooksMatrix");
         for (String command : OF_ENSEMBLE_LIFE) {
-            
-                assertThat(Inventory.read(ENSEMBLE_LIFE_TEST)).containsPattern(command.replace(" ", "\\W+"));
-                cases.add("command " + command);
+
+            assertThat(Inventory.read(ENSEMBLE_LIFE_TEST)).containsPattern(command.replace(" ", "\\W+"));
+            cases.add("command " + command);
         }
-        assertMatch(cases, "SecuredCommandsTest or SecuredRunbooksMatrix", Stream.of(Inventory.commands(), Inventory.verbs(), Inventory.adminRoutes(),
-                Inventory.consoleRoutes(), Inventory.sidecarRoutes(), Inventory.endpoints(), Inventory.runbooks()));
+        assertMatch(
+                cases,
+                "SecuredCommandsTest or SecuredRunbooksMatrix",
+                Stream.of(
+                        Inventory.commands(),
+                        Inventory.verbs(),
+                        Inventory.adminRoutes(),
+                        Inventory.consoleRoutes(),
+                        Inventory.sidecarRoutes(),
+                        Inventory.endpoints(),
+                        Inventory.runbooks()));
     }
 
     /** Admin routes and four-letter words need no entry, because that test sends all of them. */
     @Test
     void everyOpcodeAndRoute_isTriedWithoutPermission() throws Exception {
-        assertMatch(cases(NO_ACCESS_TO_DATA, "SecuredAccessTest"), "SecuredAccessTest",
+        assertMatch(
+                cases(NO_ACCESS_TO_DATA, "SecuredAccessTest"),
+                "SecuredAccessTest",
                 Stream.of(Inventory.opcodes(), Inventory.consoleRoutes(), Inventory.sidecarRoutes()));
     }
 
     private static void assertMatch(Set<String> cases, String tests, Stream<List<String>> inventory) {
         List<String> all = inventory.flatMap(List::stream).toList();
         assertThat(all.stream().filter(item -> !cases.contains(item)))
-                .as("add a case with @Covers to %s, or state here why none is needed", tests).isEmpty();
-        assertThat(cases.stream().filter(item -> !all.contains(item))).as("cases for something that does not exist").isEmpty();
+                .as("add a case with @Covers to %s, or state here why none is needed", tests)
+                .isEmpty();
+        assertThat(cases.stream().filter(item -> !all.contains(item)))
+                .as("cases for something that does not exist")
+                .isEmpty();
     }
 
     /** The classes are named in strings because they belong to later tiers. Only their annotations are read. */
-    private static Set<String> cases(Map<String, List<String>> exempt, String... classes) throws ClassNotFoundException {
+    private static Set<String> cases(Map<String, List<String>> exempt, String... classes)
+            throws ClassNotFoundException {
         Set<String> cases = new TreeSet<>();
         exempt.values().forEach(cases::addAll);
         for (String name : classes) {
-            for (Method test : Class.forName(Covers.class.getPackageName() + "." + name).getDeclaredMethods()) {
+            for (Method test :
+                    Class.forName(Covers.class.getPackageName() + "." + name).getDeclaredMethods()) {
                 if (test.isAnnotationPresent(Covers.class)) {
                     for (String entry : test.getAnnotation(Covers.class).value()) {
                         firstColumn(test).forEach(value -> cases.add(entry.replace("{0}", value)));

@@ -1,5 +1,12 @@
 package io.matriarch.cli.secured;
 
+import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.matriarch.cli.Start;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import java.io.IOException;
@@ -13,19 +20,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.ACL;
+import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import javax.security.auth.login.Configuration;
-import io.matriarch.cli.Start;
-import io.matriarch.harness.ensemble.FreePorts;
-import static io.matriarch.harness.await.Await.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 /** Three secured server processes, and a context for each user. Everyone may read {@code /}, and only the owner {@code /app}. */
 final class SecuredEnsemble implements AutoCloseable {
     static final Duration BOUND = Duration.ofMinutes(3);
@@ -86,11 +87,15 @@ final class SecuredEnsemble implements AutoCloseable {
         Configuration.setConfiguration(null);
         terminal.install();
         for (Caller caller : List.of(admin, owner, stranger)) {
-            Files.write(caller.context(), List.of(
-                    "matriarch.servers=" + addresses(),
-                    "matriarch.adminUrls=" + IDS.stream().map(this::adminUrl).collect(Collectors.joining(",")),
-                    "matriarch.acl=auth::cdrwa,digest:" + DigestAuthenticationProvider.generateDigest(SIGN_IN) + ":cdrwa",
-                    mode.contextSettings(caller.name)));
+            Files.write(
+                    caller.context(),
+                    List.of(
+                            "matriarch.servers=" + addresses(),
+                            "matriarch.adminUrls="
+                                    + IDS.stream().map(this::adminUrl).collect(Collectors.joining(",")),
+                            "matriarch.acl=auth::cdrwa,digest:" + DigestAuthenticationProvider.generateDigest(SIGN_IN)
+                                    + ":cdrwa",
+                            mode.contextSettings(caller.name)));
         }
         for (int sid : IDS) {
             configure(sid, memberLines() + settings);
@@ -98,19 +103,26 @@ final class SecuredEnsemble implements AutoCloseable {
         }
         awaitServing();
         try (RawClient client = admin.connect()) {
-            client.setACL("/", Arrays.asList(new ACL(ZooDefs.Perms.READ, ZooDefs.Ids.ANYONE_ID_UNSAFE), new ACL(ZooDefs.Perms.ALL, mode.id("admin"))), -1);
+            client.setACL(
+                    "/",
+                    Arrays.asList(
+                            new ACL(ZooDefs.Perms.READ, ZooDefs.Ids.ANYONE_ID_UNSAFE),
+                            new ACL(ZooDefs.Perms.ALL, mode.id("admin"))),
+                    -1);
         }
         create("/app", ZNODE);
     }
 
     void configure(int sid, String settings) throws Exception {
         Files.writeString(Files.createDirectories(dataDir(sid)).resolve("myid"), sid + "\n");
-        Files.write(zooCfg(sid), List.of(
-                SETTINGS,
-                mode.serverSettings(directory, port("client" + sid)),
-                "dataDir=" + dataDir(sid),
-                "admin.serverPort=" + port("admin" + sid),
-                settings));
+        Files.write(
+                zooCfg(sid),
+                List.of(
+                        SETTINGS,
+                        mode.serverSettings(directory, port("client" + sid)),
+                        "dataDir=" + dataDir(sid),
+                        "admin.serverPort=" + port("admin" + sid),
+                        settings));
     }
 
     /** Starts a server unless it is running, with the heap of its environment file. */
@@ -122,10 +134,12 @@ final class SecuredEnsemble implements AutoCloseable {
         String heap = Files.exists(defaults) ? Files.readString(defaults).replaceAll("\\D", "") : "256";
         List<String> flags = new ArrayList<>(List.of("-Xmx" + heap + "m"));
         mode.systemProperties(directory, "server.jaas").forEach((key, value) -> flags.add("-D" + key + "=" + value));
-        servers.put(sid, ProcessCommand.java(Start.class, flags.toArray(String[]::new))
-                .arguments("server", zooCfg(sid).toString())
-                .appendOutputTo(home(sid).resolve("log"))
-                .start());
+        servers.put(
+                sid,
+                ProcessCommand.java(Start.class, flags.toArray(String[]::new))
+                        .arguments("server", zooCfg(sid).toString())
+                        .appendOutputTo(home(sid).resolve("log"))
+                        .start());
     }
 
     void stopServer(int sid) {
@@ -143,7 +157,10 @@ final class SecuredEnsemble implements AutoCloseable {
     /** Waits until all started servers serve clients. */
     void awaitServing() {
         servers.forEach((sid, server) -> {
-            await("server " + sid).atMost(BOUND).pollInterval(Duration.ofMillis(200)).ignoreExceptions()
+            await("server " + sid)
+                    .atMost(BOUND)
+                    .pollInterval(Duration.ofMillis(200))
+                    .ignoreExceptions()
                     .until(() -> !server.isAlive() || admin.word(sid, "srvr").contains("Mode:"));
             assertThat(server.isAlive()).as(server::output).isTrue();
         });

@@ -1,30 +1,30 @@
 package io.matriarch.cli.secured;
 
-import org.apache.zookeeper.CreateMode;
 import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
 import static io.matriarch.harness.await.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.matriarch.harness.ensemble.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
-import java.time.LocalDate;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the tests of a subclass once for each {@link SecurityMode}, or for those in {@code -Dsecured.modes}, on one shared ensemble. */
 @ParameterizedClass(name = "{0}")
@@ -52,7 +52,9 @@ abstract class SecuredFixture {
 
     static Stream<SecurityMode> modes() {
         String selected = System.getProperty("secured.modes");
-        return selected == null ? Stream.of(SecurityMode.values()) : Stream.of(selected.split(",")).map(SecurityMode::valueOf);
+        return selected == null
+                ? Stream.of(SecurityMode.values())
+                : Stream.of(selected.split(",")).map(SecurityMode::valueOf);
     }
 
     /** Returns additional lines for zoo.cfg. */
@@ -83,10 +85,14 @@ abstract class SecuredFixture {
     }
 
     Path clientConfiguration(Caller caller) throws IOException {
-return Files.write(newPath(), caller.clientSettings().entrySet().stream().map(Object::toString).toList());
-}
+        return Files.write(
+                newPath(),
+                caller.clientSettings().entrySet().stream()
+                        .map(Object::toString)
+                        .toList());
+    }
 
-/** Opens a session that appears in all listings of ephemeral znodes and watches. */
+    /** Opens a session that appears in all listings of ephemeral znodes and watches. */
     RawClient activeOwner() throws Exception {
         RawClient client = owner.connect();
         client.create(ZNODE + "/ephemeral", new byte[0], ensemble.ownerAcl(), CreateMode.EPHEMERAL);
@@ -94,17 +100,23 @@ return Files.write(newPath(), caller.clientSettings().entrySet().stream().map(Ob
         return client;
     }
 
-Path newPath() {
+    Path newPath() {
         return ensemble.directory.resolve("file" + ++names);
     }
 
     /** Starts a job of the owner that runs only on request, and waits until it leads. */
     Terminal.Daemon startJob() throws Exception {
-        String month = Integer.toString(LocalDate.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
+        String month =
+                Integer.toString(LocalDate.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
         Terminal.Daemon job = owner.start(
-                "elect --session-timeout 60s --path " + JOB +  " --cron", "0 0 1 " + month + " *", "--", "echo", "job ran");
+                "elect --session-timeout 60s --path " + JOB + " --cron",
+                "0 0 1 " + month + " *",
+                "--",
+                "echo",
+                "job ran");
         job.awaitText("next scheduled time");
-        await().atMost(SecuredEnsemble.BOUND).until(() -> owner.attempt("leader --path", JOB).exitCode() == 0);
+        await().atMost(SecuredEnsemble.BOUND)
+                .until(() -> owner.attempt("leader --path", JOB).exitCode() == 0);
         return job;
     }
 
@@ -127,7 +139,12 @@ Path newPath() {
     String separateConsole() throws IOException {
         if (console == null) {
             Path users = clientConfiguration(stranger);
-            console = admin.start("console --timeout 60s --port 0 --allow-writes --user-configuration", users, "--context", admin.context()).awaitText("http://.*/\n");
+            console = admin.start(
+                            "console --timeout 60s --port 0 --allow-writes --user-configuration",
+                            users,
+                            "--context",
+                            admin.context())
+                    .awaitText("http://.*/\n");
         }
         return console.process().output().strip() + "api/v1";
     }

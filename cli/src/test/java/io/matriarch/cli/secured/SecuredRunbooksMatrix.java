@@ -1,5 +1,12 @@
 package io.matriarch.cli.secured;
 
+import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
+import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
+import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.harness.runbook.RunbookStep;
 import java.io.IOException;
@@ -12,22 +19,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.MethodSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
-import static io.matriarch.harness.await.Await.await;
-import static io.matriarch.cli.secured.SecuredEnsemble.DATA;
-import static io.matriarch.cli.secured.SecuredEnsemble.ZNODE;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Executes each runbook on a new ensemble of each {@link SecurityMode}. The part "secured" of bin/release-check runs this class. */
 @ParameterizedClass(name = "{0}")
@@ -57,7 +57,8 @@ class SecuredRunbooksMatrix {
     }
 
     private static List<RunbookStep> steps(String heading) {
-        return RunbookStep.parse(Inventory.read("docs/disaster-recovery.md") + Inventory.read("docs/standalone.md"), heading, 3);
+        return RunbookStep.parse(
+                Inventory.read("docs/disaster-recovery.md") + Inventory.read("docs/standalone.md"), heading, 3);
     }
 
     private String execute(List<RunbookStep> steps) throws IOException {
@@ -72,9 +73,11 @@ class SecuredRunbooksMatrix {
     private void assertRecovered() throws Exception {
         ensemble.awaitServing();
         for (int sid : SecuredEnsemble.IDS) {
-            try (RawClient owner = ensemble.owner.connect(sid); RawClient stranger = ensemble.stranger.connect(sid)) {
+            try (RawClient owner = ensemble.owner.connect(sid);
+                    RawClient stranger = ensemble.stranger.connect(sid)) {
                 assertThat(owner.getData(ZNODE, false, null)).asString(UTF_8).isEqualTo(DATA);
-                assertThatThrownBy(() -> stranger.getData(ZNODE, false, null)).isInstanceOf(KeeperException.NoAuthException.class);
+                assertThatThrownBy(() -> stranger.getData(ZNODE, false, null))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
             }
         }
         assertThat(ensemble.admin.attempt("ensemble status").output()).contains("3 of 3 voters serving");
@@ -111,21 +114,31 @@ class SecuredRunbooksMatrix {
         loseDisk(2);
         loseDisk(3);
         ensemble.stopServer(1);
-        String output = terminal.paste(terminal.serverFlags() + "matriarch recover --context admin.properties --yes --no-wait server1/zoo.cfg");
+        String output = terminal.paste(terminal.serverFlags()
+                + "matriarch recover --context admin.properties --yes --no-wait server1/zoo.cfg");
         for (String step : output.substring(output.indexOf("Next steps")).split("\n\\s*\\d+\\. ")) {
             List<String> lines = step.lines().map(String::strip).toList();
             Matcher started = Pattern.compile("^Start server (\\d)").matcher(step);
             if (started.find()) {
                 int sid = Integer.parseInt(started.group(1));
                 if (sid != 1) {
-                    ensemble.configure(sid, lines.stream().filter(line -> line.startsWith("server.")).collect(Collectors.joining("\n")));
+                    ensemble.configure(
+                            sid,
+                            lines.stream()
+                                    .filter(line -> line.startsWith("server."))
+                                    .collect(Collectors.joining("\n")));
                 }
                 ensemble.startServer(sid);
-}
-if (step.startsWith("Start server 1") || step.startsWith("When it is serving")) {
-ensemble.awaitServing();
-}
-            terminal.paste(lines.stream().filter(line -> line.startsWith("matriarch ")).collect(Collectors.joining("\n")));
+            }
+            if (step.startsWith("Start server 1") || step.startsWith("When it is serving")) {
+                ensemble.awaitServing();
+            }
+            // These members share a host, so "member add" asks for their client addresses.
+            terminal.paste(lines.stream()
+                    .filter(line -> line.startsWith("matriarch "))
+                    .map(line ->
+                            line.startsWith("matriarch member") ? line + " --servers " + ensemble.addresses() : line)
+                    .collect(Collectors.joining("\n")));
         }
         assertRecovered();
     }
@@ -149,7 +162,9 @@ ensemble.awaitServing();
     @Covers({"runbook Lost disk", "command set-aside"})
     void lostDisk() throws Exception {
         start("");
-        terminal.onServer(3, "systemctl stop matriarch; matriarch set-aside \"$CFG\"; ls \"$DATA\"/version-2/former.*; rm -r \"$DATA\"");
+        terminal.onServer(
+                3,
+                "systemctl stop matriarch; matriarch set-aside \"$CFG\"; ls \"$DATA\"/version-2/former.*; rm -r \"$DATA\"");
         execute(steps("Lost disk"));
         assertRecovered();
     }
@@ -162,7 +177,10 @@ ensemble.awaitServing();
         ensemble.stopServer(3);
         Path log;
         try (Stream<Path> files = Files.list(ensemble.dataDir(3).resolve("version-2"))) {
-            log = files.filter(file -> file.getFileName().toString().startsWith("log.")).sorted().findFirst().orElseThrow();
+            log = files.filter(file -> file.getFileName().toString().startsWith("log."))
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow();
         }
         byte[] bytes = Files.readAllBytes(log);
         bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(DATA)] = 0;
@@ -218,7 +236,8 @@ ensemble.awaitServing();
     void rollingRestart() throws Exception {
         start("");
         List<Long> before = ensemble.pids();
-        terminal.onServer(1, "matriarch ensemble rolling-restart --restart-command 'ID={id} systemctl restart matriarch'");
+        terminal.onServer(
+                1, "matriarch ensemble rolling-restart --restart-command 'ID={id} systemctl restart matriarch'");
         assertThat(ensemble.pids()).doesNotContainAnyElementsOf(before);
         assertRecovered();
     }
@@ -240,38 +259,43 @@ ensemble.awaitServing();
     }
 
     @Test
-@Covers({"command member add", "command member replace", "command member remove"})
-void memberCommands() throws Exception {
-start("");
-// Members that share a host cannot be discovered.
-String all = String.join(",", ensemble.addresses(), ensemble.address(4), ensemble.address(5));
-for (int sid : List.of(4, 5)) {
-ensemble.configure(sid, ensemble.memberLines() + ensemble.memberLine(sid, "observer"));
-ensemble.startServer(sid);
-ensemble.admin.run(sid == 4 ? "member add" : "member replace 4", ensemble.memberLine(sid, "participant"), "--servers", all);
-assertThat(ensemble.read("/zookeeper/config")).contains(ensemble.memberLine(sid, "participant"));
-}
-ensemble.admin.run("member remove 5");
-ensemble.stopServer(4);
-ensemble.stopServer(5);
-assertRecovered();
-}
+    @Covers({"command member add", "command member replace", "command member remove"})
+    void memberCommands() throws Exception {
+        start("");
+        // Members that share a host cannot be discovered.
+        String all = String.join(",", ensemble.addresses(), ensemble.address(4), ensemble.address(5));
+        for (int sid : List.of(4, 5)) {
+            ensemble.configure(sid, ensemble.memberLines() + ensemble.memberLine(sid, "observer"));
+            ensemble.startServer(sid);
+            ensemble.admin.run(
+                    sid == 4 ? "member add" : "member replace 4",
+                    ensemble.memberLine(sid, "participant"),
+                    "--servers",
+                    all);
+            assertThat(ensemble.read("/zookeeper/config")).contains(ensemble.memberLine(sid, "participant"));
+        }
+        ensemble.admin.run("member remove 5");
+        ensemble.stopServer(4);
+        ensemble.stopServer(5);
+        assertRecovered();
+    }
 
-/** A stopped server looks like a ZooKeeper installation, so the command prints the steps of a migration. */
+    /** A stopped server looks like a ZooKeeper installation, so the command prints the steps of a migration. */
     @Test
     @Covers("command adopt")
     void adopt() throws Exception {
         start("");
         ensemble.stopServer(3);
         Files.writeString(ensemble.home(3).resolve("java.env"), terminal.serverFlags());
-String plan = terminal.paste("matriarch adopt --json --context admin.properties server3/zoo.cfg");
+        String plan = terminal.paste("matriarch adopt --json --context admin.properties server3/zoo.cfg");
         ensemble.startServer(3);
         ensemble.awaitServing();
-        String script = new JsonMapper().readTree(plan).get("steps").findValuesAsText("command").stream()
-                .filter(command -> command.contains("matriarch ensemble"))
-                .map(command -> command.contains("ensemble status") ? command + " || [ $? = 1 ]" : command)
-                .distinct()
-                .collect(Collectors.joining("\n"));
+        String script = new JsonMapper()
+                .readTree(plan).get("steps").findValuesAsText("command").stream()
+                        .filter(command -> command.contains("matriarch ensemble"))
+                        .map(command -> command.contains("ensemble status") ? command + " || [ $? = 1 ]" : command)
+                        .distinct()
+                        .collect(Collectors.joining("\n"));
         assertThat(terminal.paste(script)).contains("3 of 3 voters serving", "equal at zxid");
     }
 }

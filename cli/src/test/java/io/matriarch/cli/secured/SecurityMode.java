@@ -1,5 +1,6 @@
 package io.matriarch.cli.secured;
 
+import io.matriarch.harness.tls.Extension;
 import io.matriarch.harness.tls.TestIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,10 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import io.matriarch.harness.tls.Extension;
+
 /** The ways to secure an ensemble. In each, every client must authenticate, and only the user "admin" can join as an observer. */
 enum SecurityMode {
     /** As written by {@code matriarch init}: no plaintext port, and separate CAs for servers and clients. */
@@ -49,18 +49,24 @@ enum SecurityMode {
             writeCertificates(directory);
             return;
         }
-        String users = USERS.stream().map(user -> " user_" + user + "=\"" + user + "-password\"").collect(Collectors.joining());
+        String users = USERS.stream()
+                .map(user -> " user_" + user + "=\"" + user + "-password\"")
+                .collect(Collectors.joining());
         String acceptors = this == KERBEROS
-                ? login(directory, "Server", "zookeeper/localhost") + login(directory, "QuorumServer", "zkquorum/localhost")
+                ? login(directory, "Server", "zookeeper/localhost")
+                        + login(directory, "QuorumServer", "zkquorum/localhost")
                 : digestSection("Server", users) + digestSection("QuorumServer", "user_zk=\"zk-password\"");
         String learner = login(directory, "QuorumLearner", this == KERBEROS ? "zkquorum/localhost" : "zk");
         Files.writeString(directory.resolve("server.jaas"), acceptors + learner);
         Files.writeString(directory.resolve("super.auth"), SUPERUSER);
         // A JVM has one JAAS file, so the users differ in their section.
-        Files.write(directory.resolve("clients.jaas"), USERS.stream().map(user -> login(directory, user, user)).toList());
+        Files.write(
+                directory.resolve("clients.jaas"),
+                USERS.stream().map(user -> login(directory, user, user)).toList());
         for (String user : USERS) {
             Files.writeString(
-                    directory.resolve(user + "-quorum.jaas"), user.equals("admin") ? learner : login(directory, "QuorumLearner", user));
+                    directory.resolve(user + "-quorum.jaas"),
+                    user.equals("admin") ? learner : login(directory, "QuorumLearner", user));
         }
     }
 
@@ -70,14 +76,24 @@ enum SecurityMode {
         Extension host = Extension.alternativeNames("dns:localhost,ip:127.0.0.1");
         Files.writeString(directory.resolve("server-ca.pem"), servers.certificatePem());
         Files.writeString(directory.resolve("client-ca.pem"), clients.certificatePem());
-        Files.writeString(directory.resolve("server.pem"), servers.issue("server", 300, host).pem());
+        Files.writeString(
+                directory.resolve("server.pem"),
+                servers.issue("server", 300, host).pem());
         for (String user : USERS) {
-            Files.writeString(directory.resolve(user + ".pem"), clients.issue(user, 300, Extension.CLIENT_AUTH).pem());
+            Files.writeString(
+                    directory.resolve(user + ".pem"),
+                    clients.issue(user, 300, Extension.CLIENT_AUTH).pem());
         }
-        Files.writeString(directory.resolve("admin-quorum.pem"), servers.issue("backup", 300, Extension.CLIENT_AUTH).pem());
+        Files.writeString(
+                directory.resolve("admin-quorum.pem"),
+                servers.issue("backup", 300, Extension.CLIENT_AUTH).pem());
         // One has a member's host from the wrong CA, and the other the right CA with an unlisted subject.
-        Files.writeString(directory.resolve("owner-quorum.pem"), clients.issue("backup", 300, host).pem());
-        Files.writeString(directory.resolve("stranger-quorum.pem"), servers.issue("stranger", 300, Extension.CLIENT_AUTH).pem());
+        Files.writeString(
+                directory.resolve("owner-quorum.pem"),
+                clients.issue("backup", 300, host).pem());
+        Files.writeString(
+                directory.resolve("stranger-quorum.pem"),
+                servers.issue("stranger", 300, Extension.CLIENT_AUTH).pem());
     }
 
     private String login(Path directory, String section, String user) {
@@ -97,10 +113,13 @@ enum SecurityMode {
     Map<String, String> systemProperties(Path directory, String jaasFile) {
         Map<String, String> properties = new TreeMap<>();
         if (!hasTls()) {
-            properties.put("java.security.auth.login.config", directory.resolve(jaasFile).toString());
+            properties.put(
+                    "java.security.auth.login.config",
+                    directory.resolve(jaasFile).toString());
         }
         if (this == KERBEROS) {
-            properties.put("java.security.krb5.conf", directory.resolve("krb5.conf").toString());
+            properties.put(
+                    "java.security.krb5.conf", directory.resolve("krb5.conf").toString());
         }
         return properties;
     }
@@ -124,7 +143,8 @@ enum SecurityMode {
                     matriarch.admin.trustClientCa=true
                     """.formatted(directory, clientPort);
         }
-        return QUORUM_SASL + """
+        return QUORUM_SASL
+                + """
                 clientPort=%d
                 clientPortAddress=127.0.0.1
                 authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
@@ -133,7 +153,8 @@ enum SecurityMode {
                 fips-mode=false
                 superUser=%s
                 DigestAuthenticationProvider.superDigest=%s
-                """.formatted(clientPort, id("admin").getId(), DigestAuthenticationProvider.generateDigest(SUPERUSER));
+                """.formatted(
+                        clientPort, id("admin").getId(), DigestAuthenticationProvider.generateDigest(SUPERUSER));
     }
 
     /** Returns the lines of a user's context, with relative paths. */
@@ -150,7 +171,6 @@ enum SecurityMode {
         }
         return QUORUM_SASL
                 + (this == KERBEROS ? "java.security.krb5.conf=krb5.conf\n" : "zookeeper.fips-mode=false\n")
-                
                 + """
                 java.security.auth.login.config=clients.jaas
                 zookeeper.sasl.clientconfig=%1$s

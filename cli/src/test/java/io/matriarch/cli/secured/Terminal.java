@@ -1,6 +1,8 @@
 package io.matriarch.cli.secured;
 
-import java.util.stream.Collectors;
+import static io.matriarch.harness.await.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.Launchers;
 import io.matriarch.harness.process.ChildProcess;
@@ -19,18 +21,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import static io.matriarch.harness.await.Await.await;
 /**
  * Runs commands and scripts, and fails if their standard output has a log line. Short commands run in this JVM, unless
  * {@code -Dsecured.processes=true} is set. The test takes the place of systemd, and {@code sudo} does nothing.
  */
 final class Terminal {
-    private static final Pattern LOG_LINE = Pattern.compile("(?m)^.*\\d\\d:\\d\\d:\\d\\d.*\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b|^SLF4J|^\tat ");
+    private static final Pattern LOG_LINE =
+            Pattern.compile("(?m)^.*\\d\\d:\\d\\d:\\d\\d.*\\b(TRACE|DEBUG|INFO|WARN|ERROR)\\b|^SLF4J|^\tat ");
 
     private static final String SYSTEMCTL = """
             #!/bin/sh
@@ -51,7 +52,9 @@ final class Terminal {
         Daemon awaitText(String regex) throws IOException {
             Pattern pattern = Pattern.compile(regex);
             await().atMost(Duration.ofSeconds(90))
-                    .until(() -> process.output() + errors(), text -> pattern.matcher(text).find() || !process.isAlive());
+                    .until(
+                            () -> process.output() + errors(),
+                            text -> pattern.matcher(text).find() || !process.isAlive());
             assertThat(process.output() + errors()).containsPattern(pattern);
             assertThat(process.output()).doesNotContainPattern(LOG_LINE);
             return this;
@@ -92,7 +95,10 @@ final class Terminal {
             words.addAll(depth, List.of("--context", context.toString()));
         }
         ProcessResult result = Boolean.getBoolean("secured.processes")
-                ? matriarch(words).inputFrom(Files.writeString(newFile(), input)).separateErrors().run(SecuredEnsemble.BOUND)
+                ? matriarch(words)
+                        .inputFrom(Files.writeString(newFile(), input))
+                        .separateErrors()
+                        .run(SecuredEnsemble.BOUND)
                 : runInThisJvm(root, words, input);
         System.out.println(result);
         assertThat(result.output()).doesNotContainPattern(LOG_LINE);
@@ -105,7 +111,9 @@ final class Terminal {
         InputStream original = System.in;
         System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
         try {
-            int exitCode = root.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(words.toArray(String[]::new));
+            int exitCode = root.setOut(new PrintWriter(out))
+                    .setErr(new PrintWriter(err))
+                    .execute(words.toArray(String[]::new));
             return new ProcessResult(String.join(" ", words), exitCode, out.toString(), err.toString());
         } finally {
             System.setIn(original);
@@ -130,32 +138,37 @@ final class Terminal {
 
     /** Runs a script with the administrator's context, and with the variables that the runbooks have on one server. */
     String onServer(int sid, String script) throws IOException {
-        return script(Map.of(
-                "MATRIARCH_CONTEXT", ensemble.admin.context().toString(),
-                "SERVERS", ensemble.addresses(),
-                "SELF", ensemble.address(sid),
-                "ID", Integer.toString(sid),
-                "MEMBERS", ensemble.memberLines(),
-                "CFG", ensemble.zooCfg(sid).toString(),
-                "DATA", ensemble.dataDir(sid).toString(),
-                "DEFAULTS", ensemble.home(sid).resolve("defaults").toString(),
-                "BACKUP", ensemble.directory.resolve("backup").toString(),
-                "RESTORED", ensemble.directory.resolve("restored").toString()), serverFlags() + script);
+        return script(
+                Map.of(
+                        "MATRIARCH_CONTEXT", ensemble.admin.context().toString(),
+                        "SERVERS", ensemble.addresses(),
+                        "SELF", ensemble.address(sid),
+                        "ID", Integer.toString(sid),
+                        "MEMBERS", ensemble.memberLines(),
+                        "CFG", ensemble.zooCfg(sid).toString(),
+                        "DATA", ensemble.dataDir(sid).toString(),
+                        "DEFAULTS", ensemble.home(sid).resolve("defaults").toString(),
+                        "BACKUP", ensemble.directory.resolve("backup").toString(),
+                        "RESTORED", ensemble.directory.resolve("restored").toString()),
+                serverFlags() + script);
     }
 
     /** Returns the line that gives commands the server's JAAS file, which they need to check its configuration. */
     String serverFlags() {
         return ensemble.mode.systemProperties(Path.of(""), "server.jaas").entrySet().stream()
-                .map(property -> " -D" + property).collect(Collectors.joining("", "JVMFLAGS=\"-XX:TieredStopAtLevel=1", "\"\n"));
+                .map(property -> " -D" + property)
+                .collect(Collectors.joining("", "JVMFLAGS=\"-XX:TieredStopAtLevel=1", "\"\n"));
     }
 
     private String script(Map<String, String> variables, String script) throws IOException {
-        try (Daemon shell = start(isolated(ProcessCommand.of("sh", "-eu", "-c", script)).env(variables))) {
+        try (Daemon shell =
+                start(isolated(ProcessCommand.of("sh", "-eu", "-c", script)).env(variables))) {
             await(script).atMost(SecuredEnsemble.BOUND).until(() -> {
                 serveSystemctl();
                 return !shell.process().isAlive();
             });
-            ProcessResult result = new ProcessResult(script, shell.process().awaitExit(), shell.process().output(), shell.errors());
+            ProcessResult result = new ProcessResult(
+                    script, shell.process().awaitExit(), shell.process().output(), shell.errors());
             System.out.println(result);
             return result.checked().output();
         }
@@ -178,7 +191,10 @@ final class Terminal {
 
     /** Returns the first command in an output that starts with {@code prefix}. */
     static String printed(String output, String prefix) {
-        return output.lines().map(String::strip).filter(line -> line.startsWith(prefix)).findFirst()
+        return output.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(prefix))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError("no line starts with '" + prefix + "':\n" + output));
     }
 
@@ -197,7 +213,9 @@ final class Terminal {
                 .withJavaHome()
                 .firstOnPath(bin())
                 .env("XDG_CONFIG_HOME", ensemble.directory.resolve("config").toString())
-                .env("MATRIARCH_WITNESS", ensemble.directory.resolve("witness.sock").toString())
+                .env(
+                        "MATRIARCH_WITNESS",
+                        ensemble.directory.resolve("witness.sock").toString())
                 .env("MATRIARCH_CLASSES", "none")
                 .env("JVMFLAGS", "-XX:TieredStopAtLevel=1");
     }

@@ -152,7 +152,9 @@ final class AdminCaller {
         if (!required.isEmpty() && !required.contains(IP)) {
             return "clients must authenticate";
         }
-        return canConnect() ? null : "the client ports require a certificate or listen only on loopback, and the caller is not an administrator";
+        return canConnect()
+                ? null
+                : "the client ports require a certificate or listen only on loopback, and the caller is not an administrator";
     }
 
     /** Returns why the caller may not change statistics or read the server's settings, or null if it may. Ignores exemptions. */

@@ -58,7 +58,8 @@ final class HandshakeFailure {
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
             if (cause instanceof CertPathBuilderException || cause instanceof CertPathValidatorException) {
                 return prefix + certificate + " is not signed by a CA in the trust store "
-                        + config.trustStore().location() + "; give it a certificate from such a CA or, if all certificates of its CA may use this port, add its issuer to the trust store";
+                        + config.trustStore().location()
+                        + "; give it a certificate from such a CA or, if all certificates of its CA may use this port, add its issuer to the trust store";
             }
             String reason = reasonOf(cause, other, config);
             if (reason != null) {
@@ -77,7 +78,8 @@ final class HandshakeFailure {
         if (text.contains("Empty client certificate chain")) {
             return "it presented no certificate signed by a CA in the trust store "
                     + config.trustStore().location()
-                    + "; configure one with " + config.use().key("keyStore.location") + " or, if all certificates of its CA may use this port, add its issuer to the trust store";
+                    + "; configure one with " + config.use().key("keyStore.location")
+                    + " or, if all certificates of its CA may use this port, add its issuer to the trust store";
         }
         if (isHangUpItself(cause)) {
             return "it closed the connection during the handshake; check its log, and that it accepts TLS"

@@ -87,7 +87,8 @@ class ToolDependenciesTest {
                 "io.netty..",
                 "org.apache.jute..",
                 "org.apache.zookeeper..",
-                "io.matriarch.keys..","org.bouncycastle..",
+                "io.matriarch.keys..",
+                "org.bouncycastle..",
                 "javax.security..",
                 "org.jline..",
                 "picocli..");

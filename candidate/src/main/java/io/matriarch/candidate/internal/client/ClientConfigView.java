@@ -1,6 +1,5 @@
 package io.matriarch.candidate.internal.client;
 
-
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -16,7 +15,7 @@ public final class ClientConfigView extends ZKClientConfig {
 
     volatile ClientKeyStores.@Nullable Loaded loaded;
 
-private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) {
+    private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> overrides) {
         this.base = base;
         this.overrides = overrides;
     }
@@ -72,7 +71,7 @@ private ClientConfigView(ZKClientConfig base, Map<String, @Nullable String> over
         // The constructor of the superclass copies the system properties before the field is set.
         if (base != null) {
             base.setProperty(key, value);
-loaded = null;
+            loaded = null;
         }
     }
 

@@ -1,20 +1,19 @@
 package io.matriarch.candidate.internal.client;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-
 import io.matriarch.keys.internal.KeyStoreLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -89,7 +88,10 @@ public final class ClientKeyStores implements Supplier<SSLContext> {
         try {
             for (String store : List.of(KEYS, TRUST)) {
                 String location = settings.getProperty(store + "location", "");
-                inputs.add(location.isEmpty() ? "" : ByteBuffer.wrap(KeyStoreLoader.read(Path.of(location), store.equals(TRUST))));
+                inputs.add(
+                        location.isEmpty()
+                                ? ""
+                                : ByteBuffer.wrap(KeyStoreLoader.read(Path.of(location), store.equals(TRUST))));
             }
         } catch (IOException | IllegalArgumentException e) {
             return null;

@@ -1,7 +1,5 @@
 package io.matriarch.candidate.internal.client;
 
-import javax.net.ssl.SSLContext;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +15,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.ZooKeeper;
@@ -161,14 +160,16 @@ class ClientKeyStoresTest {
                 .hasMessageContainingAll("tls.crt", "no private key", ".key");
     }
 
-@Test
-void aViewKeepsItsContext_untilAStoreChanges(@TempDir Path stores) throws Exception {
-    Path trusted = Files.writeString(stores.resolve("ca.pem"), TestIdentity.root("first").certificatePem());
-    ClientConfigView view = ClientConfigView.of(new ZKClientConfig()).with("zookeeper.ssl.trustStore.location", trusted.toString());
-    SSLContext first = ClientKeyStores.context(view);
-    assertThat(ClientKeyStores.context(view)).isSameAs(first);
+    @Test
+    void aViewKeepsItsContext_untilAStoreChanges(@TempDir Path stores) throws Exception {
+        Path trusted = Files.writeString(
+                stores.resolve("ca.pem"), TestIdentity.root("first").certificatePem());
+        ClientConfigView view =
+                ClientConfigView.of(new ZKClientConfig()).with("zookeeper.ssl.trustStore.location", trusted.toString());
+        SSLContext first = ClientKeyStores.context(view);
+        assertThat(ClientKeyStores.context(view)).isSameAs(first);
 
-    Files.writeString(trusted, TestIdentity.root("second").certificatePem());
-    assertThat(ClientKeyStores.context(view)).isNotSameAs(first);
-}
+        Files.writeString(trusted, TestIdentity.root("second").certificatePem());
+        assertThat(ClientKeyStores.context(view)).isNotSameAs(first);
+    }
 }

@@ -41,8 +41,9 @@ public record Blueprint(
         for (String setting : settings) {
             if (!setting.matches("[\\w.-]+=\\P{Cntrl}*")) {
                 throw new IllegalArgumentException("--set '" + setting + "' must have the form KEY=VALUE");
-            } else if (setting.matches(
-                    "((server|group|weight)\\.\\d+|dynamicConfigFile|dataDir|secureClientPort|admin\\.serverPort)=.*")) {
+            } else if ((!tls && setting.startsWith("clientPort="))
+                    || setting.matches(
+                            "((server|group|weight)\\.\\d+|dynamicConfigFile|dataDir|secureClientPort|admin\\.serverPort)=.*")) {
                 throw new IllegalArgumentException(
                         "--set '" + setting + "': init derives this key from its hosts and options");
             }

@@ -43,10 +43,11 @@ final class HostFiles {
         } else {
             PrivateFiles.write(directory.resolve("initialize"), "");
         }
-        String variables = "ensemble=%s\nid=%d\nprefix=%s\nconf=%s\ndata=%s"
+        String variables = "ensemble=%s\nid=%d\nstage=%d\nprefix=%s\nconf=%s\ndata=%s"
                 .formatted(
                         ShellWords.quoted(blueprint.id()),
                         server.id(),
+                        inventory.stage(),
                         ShellWords.quoted(blueprint.prefixOn(server.host())),
                         ShellWords.quoted(blueprint.configDirOn(server.host())),
                         ShellWords.quoted(blueprint.dataDirOn(server.host())));
@@ -54,7 +55,7 @@ final class HostFiles {
             PrivateFiles.write(
                     directory.resolve("setup"),
                     new String(script.readAllBytes(), StandardCharsets.UTF_8)
-                            .replace("ensemble='' id='' prefix='' conf='' data=''", variables));
+                            .replace("ensemble='' id='' stage='' prefix='' conf='' data=''", variables));
         }
         Files.setPosixFilePermissions(directory.resolve("setup"), PosixFilePermissions.fromString("rwx------"));
     }

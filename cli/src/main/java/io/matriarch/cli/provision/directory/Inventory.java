@@ -170,9 +170,14 @@ public record Inventory(
     /** Adopts the membership of the serving ensemble. */
     public Inventory with(Configuration live) {
         SortedMap<Long, Server> all = new TreeMap<>();
+        List<String> hosts = live.members().values().stream()
+                .map(member -> member.addresses().get(0).host())
+                .toList();
         servers.forEach(server -> all.put(
                 server.id(),
-                server.role() == Role.JOINING ? server : new Server(server.id(), server.host(), Role.REMOVED)));
+                server.role() == Role.JOINING && !hosts.contains(server.host())
+                        ? server
+                        : new Server(server.id(), server.host(), Role.REMOVED)));
         live.members()
                 .forEach((sid, member) -> all.put(
                         sid.value(),
@@ -205,6 +210,11 @@ public record Inventory(
 
     public Inventory with(Transport changed) {
         return new Inventory(format, blueprint, changed, founded, generation, rotation, servers, apps);
+    }
+
+    /** Returns a number that grows with each stage of each rotation. */
+    int stage() {
+        return generation * Rotation.values().length + rotation.ordinal();
     }
 
     /** Moves to the next stage of a rotation. */

@@ -8,7 +8,7 @@
 #
 # If the host has no Matriarch yet, put the tarball or the Debian package into this directory. Exit code 4 means that it is missing.
 set -eu
-ensemble='' id='' prefix='' conf='' data=''
+ensemble='' id='' stage='' prefix='' conf='' data=''
 
 action=${1:-start}
 # "matriarch deploy" passes a second argument, and sends a missing package by itself.
@@ -80,7 +80,7 @@ move_aside() {
 retire() {
     stop_server
     move_aside "$data"
-    as_server rm -f "$conf/server.pem" "$conf/client.pem" "$conf/context.properties" "$conf/member-id"
+    as_server rm -f "$conf/server.pem" "$conf/client.pem" "$conf/context.properties" "$conf/ca-stage" "$conf/member-id"
     echo "stopped server $installed_id, and moved its data to $data/$aside"
 }
 
@@ -155,6 +155,12 @@ own_directory() {
 }
 
 copy_certificates() {
+    if [ -f "$here/server.pem" ]; then
+        [ ! -f "$conf/ca-stage" ] || [ "$(cat "$conf/ca-stage")" -le "$stage" ] ||
+            fail "these files are from before a rotation of the authorities. Use the current directory of the ensemble." \
+                "If that is lost, delete $conf/ca-stage on every host, and give all clients their old files."
+        echo "$stage" | put "$conf/ca-stage"
+    fi
     # Trust stores come first, so that the server never loads a certificate without its authority.
     for file in ca.pem client-ca.pem server.pem client.pem context.properties; do
         [ ! -f "$here/$file" ] || cmp -s "$here/$file" "$conf/$file" || put "$conf/$file" < "$here/$file"
