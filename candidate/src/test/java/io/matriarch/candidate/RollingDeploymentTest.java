@@ -538,9 +538,11 @@ class RollingDeploymentTest {
 
         // The first multiple of this period since 1970 has just passed.
         Job after = start(Version.NEW).schedule(path, Duration.ofMillis(unscheduled.toEpochMilli()), due -> {});
-        await().until(() -> observer.exists(path + "/next", false) != null);
-        assertThat(JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8)))
-                .isAfter(Instant.now());
+        // The old version may have left its own next time.
+        Instant next = Instant.ofEpochMilli(2 * unscheduled.toEpochMilli());
+        await().until(() -> observer.exists(path + "/next", false) != null
+                && next.equals(
+                        JobInternals.nextTimeOf(new String(observer.getData(path + "/next", false, null), UTF_8))));
         assertThat(after.runs()).extracting(Run::due).doesNotContain(unscheduled);
     }
 
