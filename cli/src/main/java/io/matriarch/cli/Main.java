@@ -28,6 +28,8 @@ import io.matriarch.cli.sidecar.SidecarCommand;
 import io.matriarch.cli.terminal.Columns;
 import io.matriarch.cli.terminal.Wrapping;
 import io.matriarch.cli.witness.WitnessCommand;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -58,8 +60,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  matriarch adopt /opt/zookeeper     plan a migration from Apache ZooKeeper",
             "  matriarch elect -- COMMAND         run a command only on the leader",
             "  matriarch help COMMAND             show the help for one command",
-        },
-        subcommands = {
+        })
+public final class Main implements Callable<Integer> {
+    private static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
             InitCommand.class,
             DeployCommand.class,
@@ -90,9 +93,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             Main.SoakPlaceholder.class,
             Main.BuildPlaceholder.class,
             HelpCommand.class,
-            Main.VersionCommand.class
-        })
-public final class Main implements Callable<Integer> {
+            Main.VersionCommand.class);
+
     @Spec
     private CommandSpec spec;
 
@@ -101,7 +103,7 @@ public final class Main implements Callable<Integer> {
     /** Runs one command and exits with its exit code. */
     public static void main(String[] args) {
         try {
-            CommandLine commandLine = commandLine();
+            CommandLine commandLine = commandLine(args);
             if (!runsServer(args)) {
                 reserveStandardOutput(commandLine);
             }
@@ -133,11 +135,22 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    static CommandLine commandLine() {
-        // Each start needs the classes of only one command, so picocli creates the commands by reflection.
+    /** Returns a parser for {@code args}. If they start with a command, it has only that one, because picocli inspects each by reflection. */
+    static CommandLine commandLine(String... args) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(type -> args.length > 0
+                        && type != HelpCommand.class
+                        && Objects.requireNonNull(type.getAnnotation(Command.class))
+                                .name()
+                                .equals(args[0]))
+                .limit(1)
+                .toList();
         CommandLine commandLine = new CommandLine(new Main());
-        // Options after the name of elect's COMMAND belong to that command.
-        commandLine.getSubcommands().get("elect").setStopAtPositional(true);
+        for (Class<?> type : named.isEmpty() ? COMMANDS : named) {
+            // Options after the name of elect's COMMAND belong to that command.
+            CommandLine command = new CommandLine(type);
+            commandLine.addSubcommand(type == ElectCommand.class ? command.setStopAtPositional(true) : command);
+        }
         addVersion(commandLine);
         ReleasedAbbreviations.addTo(commandLine);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);

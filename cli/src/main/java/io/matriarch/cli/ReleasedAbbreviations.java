@@ -1,7 +1,6 @@
 package io.matriarch.cli;
 
 import java.util.List;
-import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -47,6 +46,10 @@ final class ReleasedAbbreviations {
     /** Adds a hidden option that replaces itself with the full name. */
     @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack
     private static void keep(CommandLine root, String command, String name, String... abbreviations) {
+        CommandLine line = root.getSubcommands().get(command);
+        if (line == null) {
+            return;
+        }
         OptionSpec alias = OptionSpec.builder(abbreviations)
                 .hidden(true)
                 .preprocessor((arguments, spec, option, info) -> {
@@ -54,8 +57,6 @@ final class ReleasedAbbreviations {
                     return true;
                 })
                 .build();
-        Objects.requireNonNull(root.getSubcommands().get(command))
-                .getCommandSpec()
-                .addOption(alias);
+        line.getCommandSpec().addOption(alias);
     }
 }

@@ -21,7 +21,7 @@ class MainTest {
     private final StringWriter err = new StringWriter();
 
     private int run(String... args) {
-        CommandLine commandLine = Main.commandLine()
+        CommandLine commandLine = Main.commandLine(args)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
@@ -81,7 +81,9 @@ class MainTest {
     void helpOfEachCommand_fitsATerminalOf80Columns(String command) {
         System.setProperty("matriarch.columns", "80");
         try {
-            run(("help " + command).split(" "));
+            // These commands have no --help.
+            run((command.matches("bench|soak|build|help|version") ? "help " + command : command + " --help")
+                    .split(" "));
         } finally {
             System.clearProperty("matriarch.columns");
         }

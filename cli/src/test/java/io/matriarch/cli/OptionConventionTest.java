@@ -3,6 +3,7 @@ package io.matriarch.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.option.TimeSpan;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -172,6 +173,7 @@ class OptionConventionTest {
 
     @ParameterizedTest
     @MethodSource("commands")
+    @VerifyTier
     void textValues_arriveAsTyped(String command, @TempDir Path directory) throws IOException {
         List<String> values = specialValues(directory);
         for (OptionSpec option : spec(command).options()) {
