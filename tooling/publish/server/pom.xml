@@ -53,7 +53,7 @@
           </artifactSet>
           <!-- The candidate library contains the same classes, possibly from another release. -->
           <relocations combine.children="append">
-            <relocation><pattern>io.matriarch.keys</pattern><shadedPattern>io.matriarch.shaded.keys</shadedPattern></relocation>
+            <relocation><pattern>io.matriarch.keys</pattern><shadedPattern>io.matriarch.shaded.io.matriarch.keys</shadedPattern></relocation>
           </relocations>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
