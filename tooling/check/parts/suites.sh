@@ -46,7 +46,6 @@ verify() {
     need_namespaces
     need_languages
     need_kazoo
-    need_kdc
     need gcc npm shellcheck /usr/include/zookeeper/zookeeper.h=libzookeeper-mt-dev /usr/lib/zookeeper/bin/cli_mt=zookeeper-bin criu
     need_prometheus
     has micromamba || gap "requires micromamba in PATH, to download the Python linters"
@@ -74,7 +73,7 @@ unit() {
 # secured MODE: every command as a process, and the runbooks, on an ensemble that is secured in this way.
 secured() {
     if [ "$1" = KERBEROS ]; then need_kdc; fi
-    unit cli 'SecuredCommandsTest,SecuredAccessTest,SecuredRunbooksMatrix' -Dsecured.modes="$1" -Dsecured.processes=true
+    unit cli 'SecuredCommandsMatrix,SecuredAccessMatrix,SecuredRunbooksMatrix' -Dsecured.modes="$1" -Dsecured.processes=true
 }
 
 # classes SUFFIX CLASSES|rest: prints the selection in Failsafe's syntax.

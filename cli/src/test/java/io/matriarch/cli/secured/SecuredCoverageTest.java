@@ -46,7 +46,7 @@ class SecuredCoverageTest {
     @Test
     void everyCommandRouteAndRunbook_runsOnSecuredEnsembles() throws Exception {
 
-        Set<String> cases = cases(NEVER_CONNECT, "SecuredCommandsTest", "SecuredRunbooksMatrix");
+        Set<String> cases = cases(NEVER_CONNECT, "SecuredCommandsMatrix", "SecuredRunbooksMatrix");
         for (String command : OF_ENSEMBLE_LIFE) {
 
             assertThat(Inventory.read(ENSEMBLE_LIFE_TEST)).containsPattern(command.replace(" ", "\\W+"));
@@ -54,7 +54,7 @@ class SecuredCoverageTest {
         }
         assertMatch(
                 cases,
-                "SecuredCommandsTest or SecuredRunbooksMatrix",
+                "SecuredCommandsMatrix or SecuredRunbooksMatrix",
                 Stream.of(
                         Inventory.commands(),
                         Inventory.verbs(),
@@ -69,8 +69,8 @@ class SecuredCoverageTest {
     @Test
     void everyOpcodeAndRoute_isTriedWithoutPermission() throws Exception {
         assertMatch(
-                cases(NO_ACCESS_TO_DATA, "SecuredAccessTest"),
-                "SecuredAccessTest",
+                cases(NO_ACCESS_TO_DATA, "SecuredAccessMatrix"),
+                "SecuredAccessMatrix",
                 Stream.of(Inventory.opcodes(), Inventory.consoleRoutes(), Inventory.sidecarRoutes()));
     }
 

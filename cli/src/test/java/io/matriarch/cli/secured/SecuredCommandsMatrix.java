@@ -10,7 +10,6 @@ import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.harness.process.ProcessResult;
-import io.matriarch.junit.VerifyTier;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs every command and route against secured ensembles. {@link SecuredRunbooksMatrix} adds the runbooks. */
-@VerifyTier
-class SecuredCommandsTest extends SecuredFixture {
+class SecuredCommandsMatrix extends SecuredFixture {
     @Override
     String settings() {
         return "4lw.commands.whitelist=srvr,mntr,ruok,isro,conf,jrnl,peer,busy,cons,dump";

@@ -14,7 +14,6 @@ import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.internal.will.SessionCloser;
 import io.matriarch.cli.contact.Context;
 import io.matriarch.harness.process.ProcessResult;
-import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.client.OpCode;
 import java.io.Console;
 import java.net.InetSocketAddress;
@@ -47,8 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tries each way to read or write data as an authenticated stranger, who is refused, and then as a caller who has the permission. */
-@VerifyTier
-class SecuredAccessTest extends SecuredFixture {
+class SecuredAccessMatrix extends SecuredFixture {
     /** Matches the names and the data of the owner's znodes. */
     private static final String HIDDEN = "hidden-(name|data)";
 
