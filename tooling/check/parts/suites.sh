@@ -215,6 +215,8 @@ deploy() {
     ready
     build dist/debian
     logged dist/debian/deploy.sh
+    logged mvn verify -pl dist -am -Dmatriarch.quick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+        -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=EnsembleLifeMatrix
 }
 
 debian() {

@@ -41,7 +41,7 @@ class SecuredCoverageTest {
     private static final List<String> OF_ENSEMBLE_LIFE =
             List.of("init", "deploy", "app add", "certs status", "certs renew", "certs rotate");
 
-    private static final String ENSEMBLE_LIFE_TEST = "dist/src/test/java/io/matriarch/dist/EnsembleLifeIT.java";
+    private static final String ENSEMBLE_LIFE_TEST = "dist/src/test/java/io/matriarch/dist/EnsembleLifeMatrix.java";
 
     @Test
     void everyCommandRouteAndRunbook_runsOnSecuredEnsembles() throws Exception {

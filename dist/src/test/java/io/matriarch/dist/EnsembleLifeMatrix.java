@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code init}, {@code deploy}, {@code app}, {@code certs} and {@code member} from the tarball, with loopback addresses as hosts. */
 @EnabledOnOs(OS.LINUX)
-class EnsembleLifeIT {
+class EnsembleLifeMatrix {
     private static final Duration BOUND = Duration.ofMinutes(5);
 
     @TempDir
@@ -57,7 +57,7 @@ class EnsembleLifeIT {
     @AfterEach
     void stopServers() throws IOException {
         for (int host = 1; host <= 4; host++) {
-            server(host).ifPresent(EnsembleLifeIT::kill);
+            server(host).ifPresent(EnsembleLifeMatrix::kill);
         }
     }
 
