@@ -66,7 +66,8 @@ record TlsMaterial(
                         null);
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-            keys.init(keyStore, source.keys().password().toCharArray());
+            char[] password = source.keys().password().toCharArray();
+            keys.init(DecryptedKeyStore.of(keyStore, chains.keySet(), password), password);
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             KeyStore trustStore = source.trust().parse(true);
             factory.init(trustStore);

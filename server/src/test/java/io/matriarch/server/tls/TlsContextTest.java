@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.X509KeyManager;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +167,16 @@ class TlsContextTest {
         assertThat(forClients(ClientAuth.NEED).notices()).isEmpty();
         assertThat(forPeers().notices()).singleElement().asString().contains("ca.pem", "intermediate");
         assertThat(forPeers().failure()).isEmpty();
+    }
+
+    /** Each decryption yields a new key object. */
+    @Test
+    void thePrivateKeyIsDecryptedOnce_notForEachHandshake() {
+        X509KeyManager manager = (X509KeyManager) forPeers().material().keys().getKeyManagers()[0];
+
+        assertThat(manager.getPrivateKey(manager.chooseServerAlias("EC", null, null)))
+                .isNotNull()
+                .isSameAs(manager.getPrivateKey(manager.chooseServerAlias("EC", null, null)));
     }
 
     @Test
