@@ -1,5 +1,8 @@
 package io.matriarch.storage;
 
+import java.util.HashMap;
+import java.util.Map;
+
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.MalformedException;
@@ -35,6 +38,9 @@ final class PendingChange {
     private final DataDirLayout layout;
     private final AtomicFile mark;
     private final LogIndex index;
+
+    /** The last zxid of each snapshot that was verified for this change, by path. */
+    private final Map<String, Zxid> snapshotEnds = new HashMap<>();
 
     /** The type of change. */
     enum Kind {
@@ -153,9 +159,12 @@ final class PendingChange {
             return true;
         }
         try {
-            return SnapshotReader.read(files, snapshot, piece -> {})
-                    .endOf(snapshot.zxid())
-                    .isAfter(to);
+            Zxid end = snapshotEnds.get(snapshot.path());
+            if (end == null) {
+                end = SnapshotReader.readTrailers(files, snapshot).endOf(snapshot.zxid());
+                snapshotEnds.put(snapshot.path(), end);
+            }
+            return end.isAfter(to);
         } catch (MalformedException broken) {
             return true;
         }

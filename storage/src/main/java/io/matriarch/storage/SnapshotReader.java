@@ -29,6 +29,9 @@ final class SnapshotReader {
     private static final int MAX_TAIL_BYTES =
             3 * SnapshotFormat.SEAL_BYTES + SnapshotFormat.DIGEST_BYTES + SnapshotFormat.LAST_ZXID_BYTES;
 
+    /** The path "/" with its length. */
+    private static final Bytes END_OF_ZNODES = Bytes.wrap(new byte[] {0, 0, 0, 1, '/'});
+
     private final Consumer<SnapshotPiece> consumer;
     private final Adler32 adler = new Adler32();
     private @Nullable SnapshotDecoder stream;
@@ -72,6 +75,39 @@ final class SnapshotReader {
      */
     static Trailers read(FileSystem files, NumberedFile file, Consumer<SnapshotPiece> consumer) throws IOException {
         return new SnapshotReader(consumer).readFile(files, file);
+    }
+
+    /**
+     * Verifies the checksums of {@code file} and returns its trailers. The znodes are decoded only if their end cannot be found otherwise.
+     *
+     * @throws MalformedException if the snapshot is incomplete or damaged
+     */
+    static Trailers readTrailers(FileSystem files, NumberedFile file) throws IOException {
+        Trailers trailers = null;
+        if (!file.isSnappy() && !file.isGzip()) {
+            try (FileSystem.ReadableFile opened = files.openForReading(file.path())) {
+                trailers = new SnapshotReader(piece -> {}).skipToTrailers(new FileInput(opened), opened.size());
+            }
+        }
+        return trailers == null ? read(files, file, piece -> {}) : trailers;
+    }
+
+    /** Searches the last bytes for the first seal, which follows the end of the znodes. Returns null if it is not there. */
+    private @Nullable Trailers skipToTrailers(InputStream in, long sizeBytes) throws IOException {
+        byte[] chunk = new byte[(int) Math.min(sizeBytes, CHUNK_BYTES)];
+        int tailBytes = END_OF_ZNODES.length() + MAX_TAIL_BYTES;
+        for (long left = sizeBytes - tailBytes; left > 0; left -= CHUNK_BYTES) {
+            adler.update(chunk, 0, in.readNBytes(chunk, 0, (int) Math.min(left, CHUNK_BYTES)));
+        }
+        Bytes tail = Bytes.wrap(in.readNBytes(tailBytes));
+        for (int at = 0; at < tail.length(); at++) {
+            int from = Math.max(0, at - END_OF_ZNODES.length());
+            if (tail.slice(from, at).equals(END_OF_ZNODES) && isSealed(tail, at)) {
+                return checkSeals(tail.slice(at, tail.length()));
+            }
+            update(tail, at, at + 1);
+        }
+        return null;
     }
 
     /** Whether {@code file} can be read completely and all its checksums match. */

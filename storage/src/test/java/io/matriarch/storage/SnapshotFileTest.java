@@ -1,5 +1,7 @@
 package io.matriarch.storage;
 
+import io.matriarch.wire.MalformedException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,6 +75,33 @@ class SnapshotFileTest {
                         .last()
                         .isEqualTo(hasDigest ? new SnapshotPiece.End(Zxid.of(1, 6), 77) : SnapshotPiece.End.BARE);
             }
+        }
+    }
+
+    @Test
+    void skippingTheZnodesGivesTheSameResult_forAnyLengthAndAnyFlippedByte() throws IOException {
+        for (int trailers = 0; trailers < 4; trailers++) {
+            byte[] whole = file(trailers % 2 == 1, trailers > 1);
+            for (int length = 0; length < whole.length + 80; length++) {
+                assertSameTrailers(Arrays.copyOf(whole, length));
+            }
+            for (int at = 0; at < whole.length; at++) {
+                byte[] flipped = whole.clone();
+                flipped[at] ^= 1;
+                assertSameTrailers(flipped);
+            }
+        }
+    }
+
+    private static void assertSameTrailers(byte[] content) throws IOException {
+        MemoryFileSystem files = new MemoryFileSystem();
+        files.put(PATH, content);
+        DataDirLayout.NumberedFile file = new DataDirLayout.NumberedFile(Histories.DIR, "snapshot.100000005", FIVE);
+        if (SnapshotReader.isIntact(files, file)) {
+            assertThat(SnapshotReader.readTrailers(files, file))
+                    .isEqualTo(SnapshotReader.read(files, file, piece -> {}));
+        } else {
+            assertThatThrownBy(() -> SnapshotReader.readTrailers(files, file)).isInstanceOf(MalformedException.class);
         }
     }
 

@@ -1,7 +1,11 @@
 package io.matriarch.storage;
 
+import java.lang.management.ManagementFactory;
+import java.util.stream.IntStream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
@@ -81,6 +85,36 @@ class SynchronizationCostTest {
 
         assertThat(readBytes.get()).isBetween(11_800_000L, 18_000_000L);
         assertThat(Histories.recover(counting).zxids()).hasSize(1_180);
+    }
+
+    @Test
+    void aTruncationChecksTwoSnapshotsOnce_andDecodesNoZnodes() {
+        AtomicLong readBytes = new AtomicLong();
+        MemoryFileSystem files = Histories.directoryWith(5);
+        StorageLane lane = Histories.open(new ForwardingFileSystem(files) {
+            @Override
+            public ReadableFile openForReading(String path) throws IOException {
+                ReadableFile file = super.openForReading(path);
+                return path.contains("/snapshot.") ? new CountingFile(file, readBytes) : file;
+            }
+        });
+        List<String> marks =
+                IntStream.range(0, 200_000).mapToObj(Integer::toString).toList();
+        for (long counter : List.of(1L, 2L)) {
+            Histories.writePieces(lane, counter, Zxid.of(1, counter), marks);
+            lane.finishSnapshot(new Effect.FinishSnapshot(counter, Zxid.of(1, counter)));
+        }
+        long snapshotBytes = files.bytes(Histories.DIR + "/snapshot.100000002").length;
+        lane.perform(new Effect.Truncate(1, Zxid.of(1, 4))); // loads the classes
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long allocatedBefore = threads.getCurrentThreadAllocatedBytes();
+        readBytes.set(0);
+
+        lane.perform(new Effect.Truncate(2, Zxid.of(1, 3)));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - allocatedBefore).isLessThan(snapshotBytes);
+        assertThat(readBytes.get()).isEqualTo(2 * snapshotBytes);
+        assertThat(lane.lastLogged()).isEqualTo(Zxid.of(1, 3));
     }
 
     private record CountingFile(FileSystem.ReadableFile file, AtomicLong readBytes) implements FileSystem.ReadableFile {
