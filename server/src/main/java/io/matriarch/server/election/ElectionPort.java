@@ -1,5 +1,7 @@
 package io.matriarch.server.election;
 
+import io.matriarch.server.config.QuorumTls;
+
 import io.matriarch.core.port.Event;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
@@ -64,6 +66,10 @@ public final class ElectionPort implements ElectionTransport {
 
     private final PeerGates gates;
     private final Listeners listeners;
+
+    /** Null unless this server connects with TLS. */
+    private final @Nullable TlsSessionRefresher tlsSessions;
+
     private InitialMessage ownOpening;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
@@ -91,6 +97,9 @@ public final class ElectionPort implements ElectionTransport {
         this.warnings = new RepeatedWarnings(events);
         this.book = book;
         this.dialler = new Dialler(transport, names, config.connectTimeoutMillis());
+        this.tlsSessions = config.quorumTls().filter(QuorumTls::isSpoken).isPresent()
+                ? new TlsSessionRefresher(transport.loop(), dialler, book, gates.tls())
+                : null;
         this.ownOpening = ownOpening(book);
         long now = System.nanoTime();
         this.links = new ElectionLinks(
@@ -156,6 +165,9 @@ public final class ElectionPort implements ElectionTransport {
     public void close() {
         isClosed = true;
         listeners.close();
+        if (tlsSessions != null) {
+            tlsSessions.close();
+        }
         dials.values().forEach(Dialler.Attempt::cancel);
         dials.clear();
         List.copyOf(entering.values()).forEach(Channel::close);
@@ -352,6 +364,9 @@ public final class ElectionPort implements ElectionTransport {
     }
 
     private void note(Event event) {
+        if (tlsSessions != null) {
+            tlsSessions.note(event);
+        }
         if (event instanceof Event.NotificationReceived heard && book.member(heard.from()) != null) {
             contacts.with(heard.from()).heard(heard.notification());
         } else if (event instanceof Event.ElectionLinkUp up && book.member(up.peer()) != null) {

@@ -1,5 +1,10 @@
 package io.matriarch.server.tls;
 
+import java.security.cert.Certificate;
+import java.util.Objects;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
 import io.matriarch.keys.internal.CertificateChains;
 import io.matriarch.server.config.KeyStoreFile;
 import java.security.cert.X509Certificate;
@@ -76,5 +81,23 @@ final class CertificateExpiry {
         return now.isAfter(expiry)
                 ? name + " expired at " + expiry + "; " + remedy
                 : name + " is not valid before " + certificate.getNotBefore().toInstant() + "; check the clock";
+    }
+
+    /**
+     * Returns a certificate of either side that has expired since the full handshake of {@code session}, or null. The JDK does not check
+     * the certificates again when it resumes a session.
+     */
+    static @Nullable X509Certificate expiredDuring(SSLSession session, List<X509Certificate> peerChain, Instant now) {
+        List<X509Certificate> certificates = new ArrayList<>(peerChain);
+        for (Certificate own : Objects.requireNonNullElse(session.getLocalCertificates(), new Certificate[0])) {
+            certificates.add((X509Certificate) own);
+        }
+        Instant created = Instant.ofEpochMilli(session.getCreationTime());
+        for (X509Certificate each : certificates) {
+            if (CertificateChains.isValid(each, created) && !CertificateChains.isValid(each, now)) {
+                return each;
+            }
+        }
+        return null;
     }
 }

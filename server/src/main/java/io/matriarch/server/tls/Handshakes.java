@@ -1,5 +1,7 @@
 package io.matriarch.server.tls;
 
+import java.time.Instant;
+
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
@@ -20,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +186,17 @@ final class Handshakes {
             return;
         }
         X509Certificate shown = chain.get(0);
+        SSLSession session = tls.engine().getSession();
+        X509Certificate expired = CertificateExpiry.expiredDuring(session, chain, Instant.now());
+        if (expired != null && config.use() == QuorumTls.Use.SERVERS) {
+            session.invalidate();
+            conclude(
+                    channel,
+                    passage,
+                    "cannot resume the TLS session with " + other.name() + ": " + CertificateNames.describe(expired)
+                            + " has expired; renew it");
+            return;
+        }
         String objection = other.objection().apply(shown);
         boolean asksDns = objection != null && other.isUnnamed() && config.allowsReverseLookup();
         RevocationCheck revocation = context.revocation();

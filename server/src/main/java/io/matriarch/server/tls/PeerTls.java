@@ -1,5 +1,9 @@
 package io.matriarch.server.tls;
 
+import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.wire.ServerId;
+import java.util.Objects;
+
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
@@ -21,6 +25,7 @@ public final class PeerTls implements Gate {
     private final QuorumTls config;
     private final PeerHostnameVerifier names;
     private final Handshakes handshakes;
+    private final AddressBook book;
 
     /**
      * Creates the gate, with the keys of {@code context}.
@@ -34,6 +39,7 @@ public final class PeerTls implements Gate {
             RepeatedWarnings warnings,
             int handshakeTimeoutMillis) {
         this.config = context.config();
+        this.book = book;
         this.names = new PeerHostnameVerifier(config, book);
         this.handshakes = new Handshakes(context, loop, warnings, handshakeTimeoutMillis, null, 0);
     }
@@ -86,6 +92,18 @@ public final class PeerTls implements Gate {
                 PeerHostnameVerifier.isAddress(address.host()),
                 "set portUnification=true on that server before you set sslQuorum=true on this server",
                 shown -> names.verifyOutgoing(shown, address, (InetSocketAddress) channel.remoteAddress()));
-        handshakes.begin(channel, address.host(), address.port(), server, passage);
+        handshakes.begin(channel, address.host(), sessionPort(address), server, passage);
+    }
+
+    /** The JDK caches sessions by host and port. A member's ports use the same keys, so they share the entry of its election port. */
+    private int sessionPort(HostPort address) {
+        for (ServerId sid : book.sids()) {
+            for (MemberAddress each : Objects.requireNonNull(book.member(sid)).addresses()) {
+                if (each.quorumPort() == address.port() && each.host().equals(address.host())) {
+                    return each.electionPort();
+                }
+            }
+        }
+        return address.port();
     }
 }
