@@ -243,14 +243,17 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     // --- from the socket ---------------------------------------------------------------------------------------------
 
-    /** Sets the action that cancels the connection attempt if the link is closed before it is ready. */
+    /** Sets the action that cancels the connection attempt. It runs when the link is closed or has a connection. */
     void entering(Runnable onClose) {
         giveUp = onClose;
     }
 
     /** Starts using the established connection. */
     void begin(Channel begun) {
-        giveUp = null;
+        if (giveUp != null) {
+            giveUp.run();
+            giveUp = null;
+        }
         if (isClosed) {
             begun.close();
             return;

@@ -1,5 +1,8 @@
 package io.matriarch.server.quorum;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -58,6 +61,10 @@ public final class QuorumPort {
     private final PeerGates gates;
     private final PeerBacklogs backlogs;
     private final RepeatedWarnings log;
+
+    /** The outgoing links that have no connection yet, with the addresses that would serve them. */
+    private final Map<QuorumLink, List<HostPort>> connecting = new LinkedHashMap<>();
+
     private int accepted;
 
     /**
@@ -252,25 +259,24 @@ public final class QuorumPort {
         }
         QuorumLink link = link(id, QuorumLink.Origin.DIALLED);
         links.add(id, link);
+        connecting.put(link, addresses);
+        Consumer<String> failure = why -> {
+            if (connecting.remove(link) != null) {
+                link.fail(why);
+            }
+        };
         Contact contact = contacts.with(server);
         contact.dialling(System.nanoTime(), addresses);
         Dialler.Attempt dialling = dialler.dial(addresses, new Dialler.Outcome() {
             @Override
-            @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
             public void connected(Channel channel, HostPort address) {
                 contact.connected(System.nanoTime(), address, null);
-                link.entering(channel::close);
-                Gate.Passage toCore = passage(
-                        () -> {
-                            channel.pipeline().addLast(new FirstWord(contact, address), link);
-                            link.begin(channel);
-                        },
-                        link::fail);
+                Gate.Passage toCore = passage(() -> adopt(channel, address, link, contact), failure);
                 gates.tls()
                         .dialled(
                                 channel,
                                 address,
-                                passage(() -> gates.sasl().dialled(channel, address, toCore), link::fail));
+                                passage(() -> gates.sasl().dialled(channel, address, toCore), failure));
             }
 
             @Override
@@ -281,10 +287,31 @@ public final class QuorumPort {
             @Override
             public void failed(String why, boolean isRefused) {
                 contact.dialled();
-                link.fail(why);
+                failure.accept(why);
             }
         });
-        link.entering(dialling::cancel);
+        link.entering(() -> {
+            connecting.remove(link);
+            dialling.cancel();
+        });
+    }
+
+    /**
+     * Gives a connection that has completed its handshakes to a link that waits for this address. The core cannot tell a slow handshake
+     * from a lost connection, and may have replaced the link that opened it (ELECTION-F14). The handshakes have timeouts of their own.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
+    private void adopt(Channel channel, HostPort address, QuorumLink opener, Contact contact) {
+        for (Map.Entry<QuorumLink, List<HostPort>> entry : connecting.entrySet()) {
+            QuorumLink link = entry.getKey();
+            if (connecting.containsKey(opener) ? link == opener : entry.getValue().contains(address)) {
+                connecting.remove(link);
+                channel.pipeline().addLast(new FirstWord(contact, address), link);
+                link.begin(channel);
+                return;
+            }
+        }
+        channel.close();
     }
 
     /** Probes the host at the remote end of {@code link}. Reports MachineAnswered if it responds. */

@@ -1,5 +1,12 @@
 package io.matriarch.server.quorum;
 
+import io.matriarch.wire.election.HostPort;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +34,8 @@ import io.matriarch.wire.disk.SnapshotEncoder;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.server.link.Gate;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -62,6 +71,10 @@ class QuorumPortTest {
     private QuorumPort quorum = portFor(own);
 
     private QuorumPort portFor(MemberConfig member) {
+        return portFor(member, PeerGates.OPEN);
+    }
+
+    private QuorumPort portFor(MemberConfig member, PeerGates gates) {
         book = new AddressBook(member.sid(), List.of(member));
         return new QuorumPort(
                 transport,
@@ -70,7 +83,7 @@ class QuorumPortTest {
                 links,
                 Outbox::flush,
                 book,
-                PeerGates.OPEN,
+                gates,
                 new QuorumPort.Limits(2000, 1_048_575, false, 0),
                 BACKLOG_BYTES);
     }
@@ -86,6 +99,54 @@ class QuorumPortTest {
         names.shutDown();
         transport.shutDown();
         transport.awaitEnd();
+    }
+
+    /** A handshake that ends when the test says so. */
+    private static final class SlowGate implements Gate {
+        final BlockingQueue<Passage> started = new LinkedBlockingQueue<>();
+
+        @Override
+        public void accepted(Channel channel, Passage passage) {}
+
+        @Override
+        public void dialled(Channel channel, HostPort address, Passage passage) {
+            started.add(passage);
+        }
+    }
+
+    /** The core closes links 1 and 2 after their timeouts, and waits for link 3 (ELECTION-F14). */
+    @ParameterizedTest
+    @CsvSource({"0, 2, 1", "1, 0, 2", "2, 1, 0"})
+    @Timeout(60)
+    void theFirstHandshakeToFinishServesTheCurrentAttempt(int winner, int failing, int late) throws Exception {
+        SlowGate gate = new SlowGate();
+        quorum = portFor(own, new PeerGates(Gate.OPEN, gate));
+        List<Gate.Passage> handshakes = new ArrayList<>();
+        List<Socket> sockets = new ArrayList<>();
+        try (ServerSocket leader = new ServerSocket(0, 3, InetAddress.getLoopbackAddress())) {
+            MemberConfig member = MemberConfig.participant(2, "127.0.0.1", leader.getLocalPort(), 3);
+            onLoop(() -> book.replace(List.of(own, member), List.of()));
+            for (LinkId id : List.of(new LinkId(1), new LinkId(2), new LinkId(3))) {
+                onLoop(() -> links.all().forEach(link -> link.close("timeout")));
+                onLoop(() -> quorum.connect(id, member.sid()));
+                handshakes.add(gate.started.take());
+                sockets.add(leader.accept());
+            }
+
+            onLoop(handshakes.get(winner)::ready);
+            onLoop(() -> handshakes.get(failing).refused("timed out"));
+            onLoop(handshakes.get(late)::ready);
+
+            assertThat(events.next(Event.LeaderLinkUp.class).link()).isEqualTo(new LinkId(3));
+            sockets.get(winner).getOutputStream().write(PACKET.encode().toByteArray());
+            assertThat(events.next(Event.PacketReceived.class).link()).isEqualTo(new LinkId(3));
+            sockets.get(late).setSoTimeout(10_000);
+            assertThat(sockets.get(late).getInputStream().read()).isNegative();
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
     }
 
     @Test
