@@ -279,6 +279,11 @@ public final class DataTree {
         return digest;
     }
 
+    /** The share of {@code node}, whose path is {@code path}, in {@link #digest()}. */
+    public long digestOf(Znode node, String path) {
+        return node.cachedDigest() != 0 ? node.cachedDigest() : digests.of(node, path);
+    }
+
     /** Returns the first transaction whose digest differed from this tree's since the last match, or null if there is none (DISK-R17). */
     public @Nullable Zxid digestMismatch() {
         DigestCheck.Mismatch first = digestCheck.first();
@@ -456,7 +461,7 @@ public final class DataTree {
 
     /** Must be called before any field of a znode changes. Call {@link #afterChange} afterward. */
     void beforeChange(Znode node, String path) {
-        digest -= digests.of(node, path);
+        digest -= digestOf(node, path);
         size.countObjects(node, -1);
         saveInViews(node);
     }
@@ -468,7 +473,11 @@ public final class DataTree {
     }
 
     void afterChange(Znode node, String path) {
-        digest += digests.of(node, path);
+        long own = digests.of(node, path);
+        digest += own;
+        if (!node.isUntouched()) {
+            node.mutableDetails().digest = (int) own;
+        }
         size.countObjects(node, 1);
     }
 
@@ -521,8 +530,7 @@ public final class DataTree {
         listingSizes.added(node.parent, node);
         dataBytes += path.length() + node.dataLength();
         size.countPath(node, path, 1);
-        digest += digests.of(node, path);
-        size.countObjects(node, 1);
+        afterChange(node, path);
         for (int i = 0; i < views.size(); i++) {
             views.get(i).created(node);
         }
@@ -546,7 +554,7 @@ public final class DataTree {
             isShown |= views.get(i).keepsDeleted(node);
         }
         if (isShown) {
-            node.mutableDetails().isDeleted = true;
+            node.mutableDetails().childCount = ZnodeDetails.DELETED;
         } else {
             node.parent.unlinkChild(node);
         }

@@ -50,7 +50,7 @@ public final class Znode {
 
     /** Returns the details for modification. Shared details are first replaced by a private instance. */
     ZnodeDetails mutableDetails() {
-        if (details.isShared) {
+        if (details.isShared()) {
             details = new ZnodeDetails(details.acl, czxid, ctime);
         }
         return details;
@@ -58,7 +58,7 @@ public final class Znode {
 
     /** Whether {@link #mutableDetails} has never been called. */
     boolean isUntouched() {
-        return details.isShared;
+        return details.isShared();
     }
 
     /** Copies the state of another root. Neither may have children. */
@@ -84,7 +84,7 @@ public final class Znode {
     }
 
     void putAcl(AclTable.Entry acl) {
-        if (details.isShared) {
+        if (details.isShared()) {
             details = acl.untouched;
         } else {
             details.acl = acl;
@@ -193,11 +193,11 @@ public final class Znode {
     }
 
     public long mzxid() {
-        return details.isShared ? czxid : details.mzxid;
+        return details.isShared() ? czxid : details.mzxid;
     }
 
     public long pzxid() {
-        return details.isShared ? czxid : details.pzxid;
+        return details.isShared() ? czxid : details.pzxid;
     }
 
     /** The session that owns it, 0 if it is not ephemeral. */
@@ -217,7 +217,7 @@ public final class Znode {
 
     /** The time of the last data change, in wall-clock milliseconds. */
     public long mtime() {
-        return details.isShared ? ctime : details.mtime;
+        return details.isShared() ? ctime : details.mtime;
     }
 
     public boolean isContainer() {
@@ -240,13 +240,18 @@ public final class Znode {
                 pzxid());
     }
 
+    /** See {@link ZnodeDetails#digest}. */
+    long cachedDigest() {
+        return Integer.toUnsignedLong(details.digest);
+    }
+
     int dataLength() {
         return ZnodeContent.dataLength(content);
     }
 
     /** Whether the znode is deleted but still linked to its parent, because an open {@link TreeView} contains it. */
     boolean isDeleted() {
-        return details.isDeleted;
+        return details.childCount == ZnodeDetails.DELETED;
     }
 
     void linkChild(Znode child) {

@@ -7,11 +7,8 @@ import org.jspecify.annotations.Nullable;
  * same ACL share one immutable instance. Every other znode has its own ({@link Znode#mutableDetails}).
  */
 final class ZnodeDetails {
-    /** Whether this instance is shared by all unmodified znodes with its ACL. If so, only {@link #acl} is meaningful. */
-    final boolean isShared;
-
-    /** See {@link Znode#isDeleted}. */
-    boolean isDeleted;
+    /** The {@link #childCount} of a deleted znode ({@link Znode#isDeleted}). One more field would add eight bytes to each instance. */
+    static final int DELETED = -1;
 
     AclTable.Entry acl;
 
@@ -33,18 +30,24 @@ final class ZnodeDetails {
     /** 0, a session id, or a {@link NodeOwner} marker. */
     long owner;
 
+    /** The znode's {@link NodeDigest}, or 0 if it must be computed. */
+    int digest;
+
     /** Creates the shared instance for an ACL. */
     ZnodeDetails(AclTable.Entry acl) {
         this.acl = acl;
-        this.isShared = true;
     }
 
     /** Creates a private instance with the initial values of a znode. */
     ZnodeDetails(AclTable.Entry acl, long czxid, long ctime) {
         this.acl = acl;
-        this.isShared = false;
         this.mzxid = czxid;
         this.pzxid = czxid;
         this.mtime = ctime;
+    }
+
+    /** Whether this instance is shared by all unmodified znodes with its ACL. If so, only {@link #acl} is meaningful. */
+    boolean isShared() {
+        return acl.untouched == this;
     }
 }

@@ -3,6 +3,7 @@ package io.matriarch.core.request.write;
 import io.matriarch.core.tree.Znode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,12 +43,12 @@ final class PendingCloses {
         return loss != null && loss.zxid == closes.getLast().zxid;
     }
 
-    /** Records that the newest transaction deletes a child of {@code parent}. */
-    void uncountChild(Znode parent) {
+    /** Records that the newest transaction deletes {@code count} children of {@code parent}. */
+    void uncountChildren(Znode parent, int count) {
         Loss loss = losses.computeIfAbsent(parent, key -> new Loss());
-        loss.children++;
+        loss.children += count;
         loss.zxid = closes.getLast().zxid;
-        closes.getLast().parents.add(parent);
+        closes.getLast().parents.addAll(Collections.nCopies(count, parent));
     }
 
     boolean affects(Znode parent) {

@@ -160,7 +160,7 @@ final class PendingTree {
         if (applied == null) {
             return 0;
         }
-        return closing.affects(applied) ? of.of(closing.stateOf(path, applied).record()) : of.of(applied, path);
+        return closing.affects(applied) ? of.of(closing.stateOf(path, applied).record()) : tree.digestOf(applied, path);
     }
 
     /** The size of the applied names that {@link #children} would copy. */
@@ -266,7 +266,7 @@ final class PendingTree {
             if (hasChanges && changed.containsKey(path)) {
                 deleteChanged(path, sessionId, zxid, both);
             } else {
-                digest -= digests == null ? 0 : digests.of(node, path);
+                digest -= digests == null ? 0 : tree.digestOf(node, path);
                 growth.deleted(HeapEstimate.ofZnode(path, node));
                 both.accept(path);
             }
@@ -323,9 +323,7 @@ final class PendingTree {
             // The digest covers the pzxid, but not the number of children.
             NodeDigest of = closing.hasChanged(applied) ? null : digests;
             digest -= of == null ? 0 : appliedDigest(of, path);
-            for (int i = 0; i < count; i++) {
-                closing.uncountChild(applied);
-            }
+            closing.uncountChildren(applied, count);
             digest += of == null ? 0 : appliedDigest(of, path);
         }
     }
