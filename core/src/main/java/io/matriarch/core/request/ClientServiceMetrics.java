@@ -81,9 +81,35 @@ public abstract class ClientServiceMetrics {
 
     /** Copies up to {@code limit} data and existence watches, grouped by path. With {@code countsPaths}, paths count toward the limit too. */
     public WatchList watchesByPath(int limit, boolean countsPaths) {
-        WatchList list = new WatchList(watches.totals(), limit, countsPaths);
-        watches.visitByPath(addingTo(list));
-        return list;
+        WatchCopy copy = copyWatchesByPath(limit, countsPaths);
+        copy.advance(Integer.MAX_VALUE);
+        return copy.list();
+    }
+
+    /** Like {@link #watchesByPath}, but in slices, between which the core may take steps. */
+    public WatchCopy copyWatchesByPath(int limit, boolean countsPaths) {
+        return new WatchCopy(new WatchList(watches.totals(), limit, countsPaths));
+    }
+
+    /** A copy in progress. It shows each path as it was during one slice. */
+    public final class WatchCopy {
+        private final WatchList list;
+        private int cursor;
+
+        private WatchCopy(WatchList list) {
+            this.list = list;
+        }
+
+        /** Copies about {@code count} more watches, and returns whether the copy is complete. */
+        public boolean advance(int count) {
+            cursor = cursor < 0 ? cursor : watches.visitByPath(cursor, count, addingTo(list));
+            return cursor < 0;
+        }
+
+        /** The result, once the copy is complete. */
+        public WatchList list() {
+            return list;
+        }
     }
 
     private WatchTable.Visitor addingTo(WatchList list) {

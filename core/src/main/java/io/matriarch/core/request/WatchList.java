@@ -3,7 +3,7 @@ package io.matriarch.core.request;
 import io.matriarch.core.watch.WatchTable;
 import java.util.Arrays;
 
-/** A copy of the first data and existence watches of a server. It does not change once it is returned, so any thread can format it. */
+/** A copy of the first data and existence watches of a server. It does not change once it is complete, so any thread can format it. */
 public final class WatchList {
     private final WatchTable.Totals totals;
     private final int limit;
@@ -34,11 +34,12 @@ public final class WatchList {
         paths[size++] = path;
     }
 
-    boolean isFull() {
+    /** Whether the limit was reached. */
+    public boolean isFull() {
         return size + pathCount >= limit;
     }
 
-    /** The counts of all watches, including those beyond the limit of this list. */
+    /** The counts of all watches when the copy began, including those beyond the limit of this list. */
     public WatchTable.Totals totals() {
         return totals;
     }

@@ -1,6 +1,5 @@
 package io.matriarch.core.table;
 
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,37 +101,6 @@ public final class HashSlots<T> {
         hashes[gap] = FREE;
         values[gap] = null;
         size--;
-    }
-
-    /** Passes every object to {@code action}, which must not modify the table. The order depends only on the sequence of operations. */
-    public void forEach(Consumer<T> action) {
-        sample(0, 1, action);
-    }
-
-    /** Passes the objects in every {@code stride}-th slot to {@code action}, starting at {@code firstSlot}. */
-    public void sample(int firstSlot, int stride, Consumer<T> action) {
-        for (int slot = firstSlot; slot < hashes.length; slot += stride) {
-            if (hashes[slot] != FREE) {
-                action.accept(at(slot));
-            }
-        }
-    }
-
-    /**
-     * Passes up to {@code count} objects to {@code action}, starting at {@code firstSlot}. Returns the slot at which to continue, or -1 after
-     * the last object. The table must not be modified until then.
-     */
-    public int forSome(int firstSlot, int count, Consumer<T> action) {
-        int left = count;
-        for (int slot = firstSlot; slot < hashes.length; slot++) {
-            if (hashes[slot] != FREE) {
-                if (left-- == 0) {
-                    return slot;
-                }
-                action.accept(at(slot));
-            }
-        }
-        return -1;
     }
 
     private int search(int kept, int from) {

@@ -1,7 +1,7 @@
 package io.matriarch.core.watch;
 
 import io.matriarch.core.port.LinkId;
-import io.matriarch.core.table.HashSlots;
+import io.matriarch.core.table.DenseSet;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Acl;
@@ -40,17 +40,15 @@ public final class WatchTable implements TreeListener {
     /** A {@link Watcher}, its empty table and its map entry. */
     private static final int WATCHER_BYTES = 168;
 
-    /** A smaller map of paths is not worth shrinking. */
-    private static final int SHRINKING_PATHS = 4096;
-
     /** A {@link WatchedPath} and its map entry, without the path. */
     private static final int PLACE_BYTES = 72;
 
-    private static final int VISITED_AT_ONCE = 256;
+    /** This many new paths get consecutive hashes, so that a burst of watches causes few CPU cache misses. A power of two. */
+    private static final int HASH_RUN = 64;
 
     private static final class Watcher {
         final LinkId link;
-        final HashSlots<Watch> watches = new HashSlots<>(2);
+        final DenseSet<Watch> watches = new DenseSet<>(watch -> watch.place.hash);
         long notifiedInStep;
         long heapBytes;
 
@@ -69,8 +67,8 @@ public final class WatchTable implements TreeListener {
         /** Whether the connection is closed. Its watches never fire, and {@link #watches} no longer changes. */
         boolean isClosed;
 
-        /** The slot of {@link #watches} at which the removal continues. */
-        int nextSlot;
+        /** The number of its {@link #watches} that were released since it was closed. */
+        int released;
 
         Watcher(LinkId link) {
             this.link = link;
@@ -78,9 +76,9 @@ public final class WatchTable implements TreeListener {
 
         @Nullable
         Watch find(WatchedPath place) {
-            for (int slot = watches.first(place.hash); slot >= 0; slot = watches.next(slot)) {
-                if (watches.at(slot).place == place) {
-                    return watches.at(slot);
+            for (int position = watches.first(place.hash); position >= 0; position = watches.next(position)) {
+                if (watches.at(position).place == place) {
+                    return watches.at(position);
                 }
             }
             return null;
@@ -152,11 +150,11 @@ public final class WatchTable implements TreeListener {
 
     private final WatchSink sink;
     private final Map<LinkId, Watcher> watchers = new HashMap<>();
-    private Map<String, WatchedPath> places = new HashMap<>();
+    private final PathMap<WatchedPath> places = new PathMap<>();
     private final Random hashes = new Random(0);
     private final Queue<Watcher> closed = new ArrayDeque<>();
     private int count;
-    private int mostPlaces;
+    private int lastHash;
     private int recursiveCount;
     private int listedWatches;
     private int listedPaths;
@@ -180,23 +178,24 @@ public final class WatchTable implements TreeListener {
             heapBytes += WATCHER_BYTES;
         }
         WatchedPath place = places.get(path);
+        Watch watch = place == null ? null : watcher.find(place);
+        long placeBytes = watch == null ? heapBytesOf(path) : 0;
         if (place == null) {
-            place = new WatchedPath(path, hashes.nextInt());
-            places.put(path, place);
-            mostPlaces = Math.max(mostPlaces, places.size());
-            heapBytes += heapBytesOf(place);
+            lastHash = (lastHash + 1) % HASH_RUN == 0 ? hashes.nextInt() * HASH_RUN : lastHash + 1;
+            place = new WatchedPath(path, lastHash);
+            places.add(path, place);
+            heapBytes += placeBytes;
         }
-        Watch watch = watcher.find(place);
         if (watch == null) {
             watch = new Watch(watcher, place);
             place.add(watch);
-            watcher.watches.add(place.hash, watch);
+            watcher.watches.add(watch);
             if (watcher.watches.size() > watcher.slots) {
                 watcher.slots++;
                 heapBytes += SLOT_BYTES;
             }
             heapBytes += WATCH_BYTES;
-            watcher.heapBytes += WATCH_BYTES + heapBytesOf(place);
+            watcher.heapBytes += WATCH_BYTES + placeBytes;
         }
         setKinds(watch, watch.kinds | kind.bit());
     }
@@ -234,7 +233,7 @@ public final class WatchTable implements TreeListener {
         listedWatches -= watcher.listed;
         listedLinks -= Integer.signum(watcher.listed);
         if (watcher.watches.size() <= atOnce) {
-            watcher.watches.forEach(this::release);
+            release(watcher, atOnce);
         } else {
             closed.add(watcher);
         }
@@ -250,18 +249,22 @@ public final class WatchTable implements TreeListener {
         int left = limit;
         while (left > 0 && !closed.isEmpty()) {
             Watcher watcher = closed.element();
-            watcher.nextSlot = watcher.watches.forSome(watcher.nextSlot, left, this::release);
-            if (watcher.nextSlot >= 0) {
-                return;
+            left -= release(watcher, left);
+            if (watcher.released == watcher.watches.size()) {
+                closed.remove();
             }
-            closed.remove();
-            left -= watcher.watches.size();
         }
     }
 
-    private void release(Watch watch) {
-        setKinds(watch, 0);
-        leavePlace(watch);
+    /** Releases up to {@code limit} more watches of a closed connection, and returns their number. */
+    private int release(Watcher watcher, int limit) {
+        int slice = Math.min(limit, watcher.watches.size() - watcher.released);
+        for (int i = 0; i < slice; i++) {
+            Watch watch = watcher.watches.at(watcher.released++);
+            setKinds(watch, 0);
+            leavePlace(watch);
+        }
+        return slice;
     }
 
     // --- counts --------------------------------------------------------------------------------------------------
@@ -310,7 +313,14 @@ public final class WatchTable implements TreeListener {
         if (watcher == null) {
             return 0;
         }
-        watcher.watches.sample(offset, stride, watch -> action.accept(watch.place.path));
+        // A fixed stride could match a pattern in the order in which the client set its watches.
+        Random shifts = new Random(0);
+        for (int start = 0; start < watcher.watches.size(); start += stride) {
+            int position = start + (offset + shifts.nextInt(stride)) % stride;
+            if (position < watcher.watches.size()) {
+                action.accept(watcher.watches.at(position).place.path);
+            }
+        }
         return watcher.watches.size();
     }
 
@@ -339,22 +349,33 @@ public final class WatchTable implements TreeListener {
      */
     public void visit(LinkId link, Visitor visitor) {
         Watcher watcher = watchers.get(link);
-        int slot = 0;
-        while (watcher != null && slot >= 0 && !visitor.isSatisfied()) {
-            slot = watcher.watches.forSome(slot, VISITED_AT_ONCE, watch -> show(watch, visitor));
+        for (int i = 0; watcher != null && i < watcher.watches.size() && !visitor.isSatisfied(); i++) {
+            show(watcher.watches.at(i), visitor);
         }
     }
 
-    /** Visits the data and existence watches of all connections, grouped by path, for the four-letter word wchp. */
-    public void visitByPath(Visitor visitor) {
-        for (WatchedPath place : places.values()) {
-            if (visitor.isSatisfied()) {
-                return;
-            }
-            for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
-                show(watch, visitor);
+    /**
+     * Visits a slice of the data and existence watches of all connections, grouped by path, for the four-letter word wchp. The table may
+     * change between slices. No path is visited twice, and a watch that exists throughout is not missed.
+     *
+     * @param cursor 0, or the result of the previous slice
+     * @param limit the number of watches after which the slice ends as soon as it can
+     * @return the cursor of the next slice, or -1 if there is none
+     */
+    public int visitByPath(int cursor, int limit, Visitor visitor) {
+        int shard = cursor;
+        for (int visited = 0; shard < PathMap.SHARDS && visited < limit; shard++) {
+            for (WatchedPath place : places.shard(shard)) {
+                if (visitor.isSatisfied()) {
+                    return -1;
+                }
+                for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
+                    show(watch, visitor);
+                    visited++;
+                }
             }
         }
+        return shard < PathMap.SHARDS ? shard : -1;
     }
 
     private static void show(Watch watch, Visitor visitor) {
@@ -467,21 +488,18 @@ public final class WatchTable implements TreeListener {
     }
 
     private void leavePlace(Watch watch) {
+        long placeBytes = heapBytesOf(watch.place.path);
         watch.place.remove(watch);
         heapBytes -= WATCH_BYTES;
-        watch.watcher.heapBytes -= WATCH_BYTES + heapBytesOf(watch.place);
+        watch.watcher.heapBytes -= WATCH_BYTES + placeBytes;
         if (watch.place.oldest == null) {
             places.remove(watch.place.path);
-            heapBytes -= heapBytesOf(watch.place);
-            if (mostPlaces > SHRINKING_PATHS && places.size() < mostPlaces / 32) {
-                places = new HashMap<>(places); // a map keeps its largest table
-                mostPlaces = places.size();
-            }
+            heapBytes -= placeBytes;
         }
     }
 
-    private static long heapBytesOf(WatchedPath place) {
-        return PLACE_BYTES + HeapEstimate.ofString(place.path);
+    private static long heapBytesOf(String path) {
+        return PLACE_BYTES + HeapEstimate.ofString(path);
     }
 
     private static long tableBytesOf(Watcher watcher) {
@@ -491,7 +509,7 @@ public final class WatchTable implements TreeListener {
     private void forget(Watch watch) {
         leavePlace(watch);
         Watcher watcher = watch.watcher;
-        watcher.watches.remove(watch.place.hash, watch);
+        watcher.watches.remove(watch);
         if (watcher.watches.size() == 0) {
             watchers.remove(watcher.link);
             heapBytes -= tableBytesOf(watcher);

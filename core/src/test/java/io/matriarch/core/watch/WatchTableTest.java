@@ -55,7 +55,7 @@ class WatchTableTest {
         List<String> shown = new ArrayList<>();
         WatchTable.Visitor visitor = (link, path) -> shown.add(link.value() + " " + path);
         if (isByPath) {
-            table.visitByPath(visitor);
+            table.visitByPath(0, Integer.MAX_VALUE, visitor);
         } else {
             table.visit(A, visitor);
             table.visit(B, visitor);
@@ -74,6 +74,38 @@ class WatchTableTest {
 
         table.removeLink(A, Integer.MAX_VALUE);
         assertThat(shown(true)).containsExactly("2 /data");
+    }
+
+    @Test
+    void aSlicedVisitReportsEachLastingWatchOnceWhileOthersComeAndGo() {
+        Set<String> lasting = new TreeSet<>();
+        for (int i = 0; i < 5000; i++) {
+            lasting.add("/lasting/" + i);
+            table.add(A, "/lasting/" + i, WatchKind.DATA);
+        }
+        List<String> shown = new ArrayList<>();
+        for (int cursor = 0; cursor >= 0; ) {
+            int before = shown.size();
+            cursor = table.visitByPath(cursor, 100, (link, path) -> shown.add(path));
+            assertThat(shown.size() - before).isLessThan(1000);
+            table.removeLink(B, Integer.MAX_VALUE);
+            for (int i = 0; i < 1000; i++) {
+                table.add(B, "/brief/" + cursor + "/" + i, WatchKind.CHILD);
+            }
+        }
+        assertThat(shown.stream().sorted().toList()).isEqualTo(List.copyOf(lasting));
+    }
+
+    @Test
+    void samplesPartitionTheWatchesAndIgnoreAPatternInTheirOrder() {
+        for (int i = 0; i < 1001; i++) {
+            table.add(A, (i % 2 == 0 ? "/even/" : "/odd/") + i, WatchKind.DATA);
+        }
+        List<String> sampled = new ArrayList<>();
+        table.sample(A, 0, 2, sampled::add);
+        assertThat(sampled).filteredOn(path -> path.startsWith("/odd/")).hasSizeBetween(200, 300);
+        table.sample(A, 1, 2, sampled::add);
+        assertThat(sampled).hasSize(1001).doesNotHaveDuplicates();
     }
 
     private List<String> fired() {
