@@ -34,7 +34,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Objects;
@@ -475,11 +474,11 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     // --- closing ---------------------------------------------------------------------------------------------------
 
     /** Sends the response to a four-letter word and closes the connection. */
-    void answer(String text) {
+    void answer(Bytes text) {
         if (isClosed) {
             return;
         }
-        outbox.appendShared(Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        outbox.appendShared(text);
         closeAfterFlush();
     }
 

@@ -524,11 +524,11 @@ public final class ClientPort {
     @Internal
     public CompletableFuture<String> answerWord(String word) {
         CompletableFuture<String> response = new CompletableFuture<>();
-        words.tryHandle(word, Bytes.utf8(word), true, caller(null, response::complete));
+        words.tryHandle(word, Bytes.utf8(word), true, caller(null, text -> response.complete(text.asUtf8())));
         return response;
     }
 
-    private WordCaller caller(@Nullable ClientLink link, Consumer<String> response) {
+    private WordCaller caller(@Nullable ClientLink link, Consumer<Bytes> response) {
         return new WordCaller() {
             @Override
             public SocketAddress remoteAddress() {
@@ -536,7 +536,7 @@ public final class ClientPort {
             }
 
             @Override
-            public void respond(String text) {
+            public void respondEncoded(Bytes text) {
                 response.accept(text);
             }
 

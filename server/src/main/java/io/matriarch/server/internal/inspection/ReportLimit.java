@@ -10,7 +10,7 @@ public record ReportLimit(long bytes) {
 
     private static final int ENTRY_BYTES = 300;
 
-    /** A character is in the copied state, in a buffer that doubles, in a string and in the encoded response. */
+    /** A character is in the copied state, in a buffer, in a string and in the encoded response. */
     private static final int CHAR_BYTES = 6;
 
     /** Returns the current limit. Event loop only. */

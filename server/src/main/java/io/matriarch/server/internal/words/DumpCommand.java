@@ -2,7 +2,6 @@ package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.request.WorkBudget;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
 import io.matriarch.server.internal.inspection.EphemeralList;
@@ -26,26 +25,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Deviation: connections are grouped by the second in which they would expire. ZooKeeper closes them later and uses ten-second buckets.
  */
 final class DumpCommand {
-    /** Compat: the format of Date.toString(), in any locale. */
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
+    /** Initialized by the thread that formats, because loading the formatter would delay the event loop. */
+    private static final class Dates {
+        /** Compat: the format of Date.toString(), in any locale. */
+        static final DateTimeFormatter FORMAT =
+                DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
+
+        private Dates() {}
+    }
 
     private final Now now;
-    private final ZoneId zone;
     private final int sessionlessTimeoutMillis;
     private final TruncatedText text;
     private final ReportLimit limit;
 
-    /**
-     * Creates the formatter.
-     *
-     * @param zone the time zone for dates
-     */
-    DumpCommand(Now now, ZoneId zone, int sessionlessTimeoutMillis, ReportLimit limit) {
+    DumpCommand(Now now, int sessionlessTimeoutMillis, ReportLimit limit) {
         this.limit = limit;
         this.text = new TruncatedText(limit);
         this.now = now;
-        this.zone = zone;
         this.sessionlessTimeoutMillis = sessionlessTimeoutMillis;
     }
 
@@ -56,7 +53,7 @@ final class DumpCommand {
         Map<Long, Integer> sessions =
                 global == null ? new HashMap<>(inspection.tree().sessions()) : Map.of();
         EphemeralList ephemerals = new EphemeralList(inspection.tree(), limit.entries(), limit.chars());
-        return new LongResponse(() -> ephemerals.copyPaths(WorkBudget.DEFAULT.units()), () -> {
+        return new LongResponse(() -> ephemerals.copyPaths(LongResponse.SLICE_ENTRIES), () -> {
             text.line("SessionTracker dump:");
             sessions(local, global, sessions);
             text.line("ephemeral nodes dump:");
@@ -115,6 +112,6 @@ final class DumpCommand {
 
     private String date(long atNanos) {
         long millis = now.wallMillis() + TimeUnit.NANOSECONDS.toMillis(atNanos - now.nanos());
-        return DATE.format(Instant.ofEpochMilli(millis).atZone(zone));
+        return Dates.FORMAT.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 }

@@ -6,6 +6,7 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
+import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.WatchList;
 import io.matriarch.core.tree.DigestLog;
@@ -17,7 +18,6 @@ import io.matriarch.server.internal.inspection.ReportLimit;
 import io.matriarch.server.metrics.ProcessInfo;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.client.KeeperFlag;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -111,11 +111,12 @@ public final class FourLetterWords {
             WatchList watches = core.clients().watchesByConnection(limit.entries());
             return new LongResponse(() -> WatchCommands.byConnection(watches, limit));
         } else if (word.equals("wchp")) {
-            WatchList watches = core.clients().watchesByPath(limit.entries(), true);
-            return new LongResponse(() -> WatchCommands.byPath(watches, limit));
+            ClientServiceMetrics.WatchCopy copy = core.clients().copyWatchesByPath(limit.entries(), true);
+            return new LongResponse(
+                    () -> copy.advance(LongResponse.SLICE_ENTRIES), () -> WatchCommands.byPath(copy.list(), limit));
         } else if (word.equals("dump")) {
             Now now = new Now(System.nanoTime(), System.currentTimeMillis());
-            return new DumpCommand(now, ZoneId.systemDefault(), config.floods().sessionlessTimeoutMillis(), limit)
+            return new DumpCommand(now, config.floods().sessionlessTimeoutMillis(), limit)
                     .of(core, caller.connections());
         } else if ((word.equals("cons") || word.equals("stat")) && caller.connectionCount() > FEW_CONNECTIONS) {
             List<ConnectionStatus> all = caller.connections();

@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.server.http.BlockingWork;
+import io.matriarch.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
  * @param format builds the text from the copy, on another thread
  */
 record LongResponse(BooleanSupplier copySome, Supplier<String> format) {
+    /** The entries to copy at a time. Listings are rare, so their code is usually not compiled yet. */
+    static final int SLICE_ENTRIES = 512;
+
     /** Creates a response whose copy is already complete. */
     LongResponse(Supplier<String> format) {
         this(() -> true, format);
@@ -23,8 +27,8 @@ record LongResponse(BooleanSupplier copySome, Supplier<String> format) {
     @SuppressWarnings("FutureReturnValueIgnored") // a caller that gets no response retries
     void send(WordCaller caller, ScheduledExecutorService loop, Runnable done) {
         if (copySome.getAsBoolean()) {
-            CompletableFuture.supplyAsync(format, BlockingWork.LISTER)
-                    .thenAcceptAsync(caller::respond, loop)
+            CompletableFuture.supplyAsync(() -> Bytes.utf8(format.get()), BlockingWork.LISTER)
+                    .thenAcceptAsync(caller::respondEncoded, loop)
                     .whenCompleteAsync((sent, failure) -> done.run(), loop);
         } else {
             loop.schedule(() -> send(caller, loop, done), 0, TimeUnit.NANOSECONDS);

@@ -1,14 +1,21 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.server.internal.inspection.ReportLimit;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Builds a response with one line per session, znode or watch, of which there may be millions. Deviation: the output is truncated, and its
  * last line gives the number of omitted lines.
  */
 final class TruncatedText {
+    /** One growing buffer would allocate several times the size of the text, which can cause a garbage collection. */
+    private static final int CHUNK_CHARS = 16 << 10;
+
     private final ReportLimit limit;
-    private final StringBuilder text = new StringBuilder();
+    private final List<String> chunks = new ArrayList<>();
+    private final StringBuilder chunk = new StringBuilder();
+    private long chars;
     private int lines;
     private long leftOut;
 
@@ -26,9 +33,14 @@ final class TruncatedText {
     }
 
     private void line(String indent, String line) {
-        if (lines < limit.entries() && text.length() < limit.chars()) {
+        if (lines < limit.entries() && chars < limit.chars()) {
             lines++;
-            text.append(indent).append(line).append('\n');
+            chars += indent.length() + line.length() + 1;
+            chunk.append(indent).append(line).append('\n');
+            if (chunk.length() >= CHUNK_CHARS) {
+                chunks.add(chunk.toString());
+                chunk.setLength(0);
+            }
         } else {
             leftOut++;
         }
@@ -39,8 +51,15 @@ final class TruncatedText {
         leftOut += count;
     }
 
+    /** Returns the text followed by {@code suffix}, which does not count toward the limit. */
+    String endingWith(String suffix) {
+        List<String> all = new ArrayList<>(chunks);
+        all.add(chunk + (leftOut == 0 ? "" : "(" + leftOut + " more lines are left out)\n") + suffix);
+        return String.join("", all);
+    }
+
     @Override
     public String toString() {
-        return leftOut == 0 ? text.toString() : text + "(" + leftOut + " more lines are left out)\n";
+        return endingWith("");
     }
 }

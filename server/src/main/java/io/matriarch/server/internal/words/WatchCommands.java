@@ -50,9 +50,9 @@ final class WatchCommands {
             }
             text.indented(values.apply(i));
         }
-        if (list.size() < list.totals().watches()) {
-            text.omit((long) list.totals().watches() - list.size() + allGroups - groups);
+        if (list.isFull() && list.size() < list.totals().watches()) {
+            text.omit((long) list.totals().watches() - list.size() + Math.max(0, allGroups - groups));
         }
-        return text + "\n";
+        return text.endingWith("\n");
     }
 }

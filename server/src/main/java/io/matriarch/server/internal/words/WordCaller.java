@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.wire.Bytes;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +11,12 @@ public interface WordCaller {
     SocketAddress remoteAddress();
 
     /** Sends the response and closes the connection. */
-    void respond(String text);
+    default void respond(String text) {
+        respondEncoded(Bytes.utf8(text));
+    }
+
+    /** Like {@link #respond}, for text in UTF-8. */
+    void respondEncoded(Bytes text);
 
     /** Returns the number of client connections, including this one. */
     int connectionCount();

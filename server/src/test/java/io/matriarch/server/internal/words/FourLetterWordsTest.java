@@ -1,5 +1,7 @@
 package io.matriarch.server.internal.words;
 
+import io.matriarch.wire.Bytes;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.LinkId;
@@ -300,7 +302,7 @@ class FourLetterWordsTest {
             }
 
             @Override
-            public void respond(String text) {
+            public void respondEncoded(Bytes text) {
                 throw new UnsupportedOperationException();
             }
 
