@@ -1,5 +1,7 @@
 package io.matriarch.bench.light;
 
+import io.matriarch.harness.tls.KeyStores;
+
 import io.matriarch.bench.run.Build;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -32,7 +34,7 @@ final class LightZabEnsemble implements LightEnsemble {
             options = options.withLauncher(base.launcher());
         }
         if (tls != null) {
-            Path key = tls.issue("server", TlsSetup.LOOPBACK);
+            Path key = KeyStores.protectLikeKeytool(tls.issue("server", TlsSetup.LOOPBACK));
             // The harness queries the roles in plaintext, outside the measurements.
             options = tls.withQuorumKey(tls.withKey(options, key), key).withSetting("client.portUnification", "true");
         }

@@ -1,5 +1,7 @@
 package io.matriarch.bench.workload;
 
+import io.matriarch.harness.tls.KeyStores;
+
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
@@ -28,7 +30,7 @@ final class TlsRound {
 
     void round(Flavor flavor, EnsembleOptions options) throws IOException {
         TlsSetup certificates = new TlsSetup(options.directory().resolve("keys"));
-        Path key = certificates.issue("server", TlsSetup.LOOPBACK);
+        Path key = KeyStores.protectLikeKeytool(certificates.issue("server", TlsSetup.LOOPBACK));
         Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client"));
         EnsembleOptions both = certificates.withKey(options, key).withSetting("client.portUnification", "true");
         try (EnsembleProcess ensemble = EnsembleProcess.start(both)) {

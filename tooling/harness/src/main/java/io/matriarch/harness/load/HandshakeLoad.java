@@ -38,6 +38,7 @@ public final class HandshakeLoad {
     private void shake(InetSocketAddress server, int number) throws IOException {
         SSLSocketFactory sockets = contexts.get().getSocketFactory();
         try (Socket socket = sockets.createSocket(server.getAddress(), server.getPort())) {
+            socket.setTcpNoDelay(true); // like ZooKeeper's client
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(QUESTION);
             if (socket.getInputStream().readNBytes(QUESTION.length).length < QUESTION.length) {

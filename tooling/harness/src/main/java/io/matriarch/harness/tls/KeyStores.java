@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -39,6 +41,23 @@ public final class KeyStores {
     public static Path writeKeyStore(Path file, TestIdentity identity, TestIdentity... issuers) {
         try {
             return write(keyStore(type(file), identity, issuers), file);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("cannot write " + file, e);
+        }
+    }
+
+    /** Encrypts the key in a PKCS12 store again with keytool's 10,000 iterations, whose cost a benchmark must include. Returns the file. */
+    public static Path protectLikeKeytool(Path file) {
+        try {
+            KeyStore store = read(file);
+            String alias = store.aliases().nextElement();
+            char[] password = PASSWORD.toCharArray();
+            PBEParameterSpec parameters = new PBEParameterSpec(new byte[20], 10_000, new IvParameterSpec(new byte[16]));
+            store.setEntry(
+                    alias,
+                    store.getEntry(alias, new KeyStore.PasswordProtection(password)),
+                    new KeyStore.PasswordProtection(password, "PBEWithHmacSHA256AndAES_256", parameters));
+            return write(store, file);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot write " + file, e);
         }
