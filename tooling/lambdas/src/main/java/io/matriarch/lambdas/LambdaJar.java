@@ -35,8 +35,10 @@ public final class LambdaJar {
                 .toList();
         LambdaClasses.of(matriarchClasses).forEach((name, classFile) -> entries.put(name + CLASS, classFile));
         BundledServerGuard.apply(entries);
+        EnvironmentLogGuard.apply(entries);
         ServletMethods.remove(entries);
         BouncyCastleSubset.apply(entries);
+        PicocliUpgrade.apply(entries);
         write(CommonsCliRelocation.relocated(entries), Path.of(arguments[1]));
     }
 
