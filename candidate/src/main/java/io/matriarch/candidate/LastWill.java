@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -38,14 +37,10 @@ public record LastWill(
         String addresses = servers.stream()
                 .map(isSecure ? LastWill::nameOf : LastWill::textOf)
                 .collect(Collectors.joining(" "));
-        return String.format(
-                Locale.ROOT,
-                "%s %d %016x %s %s\n",
-                isSecure ? SECURE : CLEAR,
-                timeoutMillis,
-                sessionId,
-                HexFormat.of().formatHex(password),
-                addresses);
+        // String.format would load the JDK's locale data during startup.
+        HexFormat hex = HexFormat.of();
+        return (isSecure ? SECURE : CLEAR) + " " + timeoutMillis + " " + hex.toHexDigits(sessionId) + " "
+                + hex.formatHex(password) + " " + addresses + "\n";
     }
 
     /**

@@ -64,6 +64,10 @@ final class Availability implements ApplicationListener<AvailabilityChangeEvent<
         subscribers.add(subscriber);
     }
 
+    void unsubscribe(Runnable subscriber) {
+        subscribers.remove(subscriber);
+    }
+
     /** Before the application's listeners, which may report the next state from inside this event. */
     @Override
     public int getOrder() {

@@ -1,5 +1,7 @@
 package io.matriarch.spring;
 
+import io.matriarch.candidate.internal.election.SignaledCheck;
+
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
@@ -123,16 +125,21 @@ final class Jobs {
     private Consumer<Duration> startOn(ElectionSession shared, JobMethod method, JobTask task) {
         String path = paths.job(method.name());
         ScheduledJob.Builder builder = shared.job(path, task.schedule());
+        SignaledCheck health = DrainingCheck.of(availability::isAvailable, availability::isOverdue);
+        Runnable signal = health::signal;
         if (availability.canBeUnavailable()) {
-            builder.healthy(
-                    new DrainingCheck(availability::isAvailable, availability::isOverdue), Election.CHECK_INTERVAL);
+            availability.onChange(signal);
+            builder.healthy(health, Election.CHECK_INTERVAL);
         }
         ScheduledJob job = builder.priority(priority)
                 .missedRuns(method.annotation().missedRuns())
                 .retryAbandoned(method.annotation().retryAbandoned())
                 .overrun(leadership -> events.overrun(path, leadership))
                 .start((due, leadership) -> run(method, task, due, leadership));
-        return job::close;
+        return timeout -> {
+            job.close(timeout);
+            availability.unsubscribe(signal);
+        };
     }
 
     private void run(JobMethod method, JobTask task, Instant due, Leadership leadership) throws Exception {

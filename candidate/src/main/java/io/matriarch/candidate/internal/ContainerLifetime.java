@@ -41,17 +41,21 @@ public final class ContainerLifetime {
             return Optional.of("this process is PID 1 of its container");
         }
         try {
-            boolean hasWrapper = false;
+            Path wrapper = null;
             for (long ancestor = parentOf(proc.resolve("self")); ancestor > 0; ) {
                 Path process = proc.resolve(Long.toString(ancestor));
-                List<String> command = List.of(read(process.resolve("cmdline")).split("\0", -1));
+                List<String> command = commandOf(process);
                 String name = command.get(0).substring(command.get(0).lastIndexOf('/') + 1);
-                if (!hasWrapper && SHELLS.contains(name) && endsWithItsChild(process, command)) {
-                    hasWrapper = true;
+                if (wrapper == null && SHELLS.contains(name)) {
+                    wrapper = process;
                 } else if (!MINIMAL_INITS.contains(name)) {
                     break;
                 }
                 if (ancestor == 1) {
+                    // The script is read last, because most processes have other ancestors.
+                    if (wrapper != null && !endsWithItsChild(wrapper, commandOf(wrapper))) {
+                        break;
+                    }
                     return Optional.of("PID 1 of this container (" + name + ") exits as soon as this process dies");
                 }
                 ancestor = parentOf(process);
@@ -60,6 +64,10 @@ public final class ContainerLifetime {
             // This is not Linux, or /proc hides the ancestors.
         }
         return Optional.empty();
+    }
+
+    private static List<String> commandOf(Path process) throws IOException {
+        return List.of(read(process.resolve("cmdline")).split("\0", -1));
     }
 
     private static long parentOf(Path process) throws IOException {

@@ -2,6 +2,7 @@ package io.matriarch.candidate.internal.client;
 
 import java.lang.reflect.Field;
 import org.apache.zookeeper.ClientCnxn;
+import org.apache.zookeeper.ClientCnxnSocketNIO;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
@@ -34,6 +35,18 @@ public final class ClientInternals {
         field(ClientCnxn.class, "connectTimeout").setInt(connection, timeoutMillis);
         Field sendThread = field(ClientCnxn.class, "sendThread");
         field(sendThread.getType(), "isFirstConnect").setBoolean(sendThread.get(connection), isImmediate);
+    }
+
+    /** Ends the pause of 100 ms with which the send thread of a closed client stops. Returns false if it is not in that pause. */
+    public static boolean skipFinalPause(ZooKeeper client) throws ReflectiveOperationException {
+        Thread sender = (Thread) field(ClientCnxn.class, "sendThread").get(connection(client));
+        boolean isPausing = !client.getState().isAlive()
+                && sender.getState() == Thread.State.TIMED_WAITING
+                && field(sender.getClass(), "clientCnxnSocket").get(sender) instanceof ClientCnxnSocketNIO;
+        if (isPausing) {
+            sender.interrupt();
+        }
+        return isPausing;
     }
 
     private static ClientCnxn connection(ZooKeeper client) throws ReflectiveOperationException {

@@ -20,6 +20,11 @@ public final class SignaledCheck implements BooleanSupplier {
         this.isCertain = isCertain;
     }
 
+    /** Returns the wrapped check. */
+    public BooleanSupplier check() {
+        return check;
+    }
+
     @Override
     public boolean getAsBoolean() {
         return check.getAsBoolean();

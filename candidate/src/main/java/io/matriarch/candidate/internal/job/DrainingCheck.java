@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.job;
 
+import io.matriarch.candidate.internal.election.SignaledCheck;
+
 import java.util.function.BooleanSupplier;
 
 /** A health check for one job that lets a run finish. An unavailable instance starts no run, and leaves once it is idle or overdue. */
@@ -8,8 +10,12 @@ public final class DrainingCheck implements BooleanSupplier {
     private final BooleanSupplier isOverdue;
     private volatile BooleanSupplier isRunning = () -> false;
 
-    /** Neither condition may block. */
-    public DrainingCheck(BooleanSupplier isAvailable, BooleanSupplier isOverdue) {
+    /** Returns a check that must be signaled when {@code isAvailable} changes. Neither condition may block. */
+    public static SignaledCheck of(BooleanSupplier isAvailable, BooleanSupplier isOverdue) {
+        return new SignaledCheck(new DrainingCheck(isAvailable, isOverdue), isAvailable);
+    }
+
+    private DrainingCheck(BooleanSupplier isAvailable, BooleanSupplier isOverdue) {
         this.isAvailable = isAvailable;
         this.isOverdue = isOverdue;
     }

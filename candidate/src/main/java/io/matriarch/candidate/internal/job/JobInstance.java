@@ -1,5 +1,7 @@
 package io.matriarch.candidate.internal.job;
 
+import io.matriarch.candidate.internal.election.SignaledCheck;
+
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Schedule;
@@ -57,7 +59,7 @@ public final class JobInstance implements AutoCloseable {
                 new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
                 work,
                 settings.clock());
-        if (election.healthCheck() instanceof DrainingCheck check) {
+        if (election.healthCheck() instanceof SignaledCheck signaled && signaled.check() instanceof DrainingCheck check) {
             check.attach(runner);
         }
         candidate = election.content(instance)

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Makes waiting recipes check their state at a low rate, so that a lost watch delays them but never stops them. Thread-safe. */
 final class Rechecks {
 
+    private static final int SLOTS = 30;
+
     private final SessionKeeper keeper;
     private final SessionThread thread;
     private final long intervalNanos;
@@ -30,6 +32,13 @@ final class Rechecks {
         return timer;
     }
 
+    /** Rounds a delay, so that the checks of many recipes share a wakeup. */
+    private long toNearestSlot(long nanos) {
+        long slotNanos = Math.max(1, intervalNanos / SLOTS);
+        long latestNanos = nanos + slotNanos / 2;
+        return latestNanos - Math.floorMod(System.nanoTime() + latestNanos, slotNanos);
+    }
+
     /** The repeated check of one recipe. */
     final class Timer {
         private final Runnable check;
@@ -42,7 +51,7 @@ final class Rechecks {
 
         private synchronized boolean schedule(long nanos) {
             if (!isCanceled) {
-                next = thread.after(nanos, this::run);
+                next = thread.after(toNearestSlot(nanos), this::run);
             }
             return !isCanceled;
         }

@@ -1,5 +1,6 @@
 package io.matriarch.candidate.internal.session;
 
+import io.matriarch.candidate.internal.client.ClientInternals;
 import io.matriarch.candidate.internal.client.ClientSettings;
 import io.matriarch.candidate.internal.concurrent.UserThreads;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class SessionKeeper {
     /** The delay before retrying after a client could not be created or authenticated. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long LAST_CLOSE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Creates a client with a new session, which reports its connection state to {@code watcher}. */
     interface ClientFactory {
@@ -199,7 +202,21 @@ public final class SessionKeeper {
                 ending.close();
                 thread.run(then);
             });
+            shortenClose(client, TimeUnit.MILLISECONDS.toNanos(1));
         }
+    }
+
+    /** Compat: the client's close sleeps after the server's reply, and no event reports that reply. */
+    private void shortenClose(ZooKeeper client, long delayNanos) {
+        thread.later(delayNanos, () -> {
+            try {
+                if (!ClientInternals.skipFinalPause(client) && delayNanos < LAST_CLOSE_CHECK_NANOS) {
+                    shortenClose(client, delayNanos * 3 / 2);
+                }
+            } catch (ReflectiveOperationException e) {
+                // Closing takes its usual time.
+            }
+        });
     }
 
     /** The current client. Throws IllegalStateException if there is none. */
