@@ -3,7 +3,8 @@
 #
 # The launcher defines the function fail and these variables, disables globbing, and then sources this file:
 #   libexec     the directory of this file
-#   real_java   the path of the java program, with symbolic links resolved
+#   java        the path of the java program
+#   real_java   the same, with symbolic links resolved
 #   major       its major version
 #   command     the Matriarch command, such as server
 #
@@ -11,8 +12,9 @@
 #   common, headers, options    lists of options
 #   security, on_oom            one option each, which may contain spaces or be empty
 #   reads, sharing              the option that names a class archive (empty if none can be used), and the options that go with it
-#   writes, learning            the same for creating an archive
-#   archive_type, busy_seconds  the archive's file extension, and the duration of the load while it is created
+#   archive_kind, archive_type  the archive that suits the command (server or client), and its file extension
+#
+# It also defines the function create_archive.
 
 # --- the user's options ------------------------------------------------------------------------------------------------
 # The JVM would treat a word that is not an option as the main class, and report only that it cannot find that class.
@@ -105,6 +107,36 @@ without_user_options() (
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     exec "$@"
 )
+
+# The commands that scripts start often, or that run next to every instance of a service, have a small archive of their own.
+case $command${MATRIARCH_MAIN:-} in
+    elect | shell | sidecar | version) archive_kind=client ;;
+    *) archive_kind=server ;;
+esac
+
+# Usage: create_archive KIND JAR FILE DIRECTORY. Runs the common startup paths in DIRECTORY, and archives the loaded classes in FILE.
+# shellcheck disable=SC2086
+create_archive() {
+    if [ "$1" = server ]; then
+        without_user_options "$java" $learning -Xmx256m "$writes=$3" -Xlog:disable $common \
+            -Dzookeeper.root.logger=INFO,CONSOLE,ROLLINGFILE -Dzookeeper.log.dir="$4" \
+            -cp "$2" io.matriarch.cli.StartWarmUp "$4" $busy_seconds
+    elif [ "$archive_type" = aot ]; then
+        train_clients "$writes=$3" "$2" "$4"
+    else
+        # A static archive replaces the JDK's own, so the JVM maps one file and no unused classes. Only G1 can archive objects too.
+        train_clients "-XX:DumpLoadedClassList=$4/classes" "$2" "$4" &&
+            without_user_options "$java" -Xshare:dump -XX:+UseG1GC -Xmx256m "-XX:SharedClassListFile=$4/classes" \
+                "-XX:SharedArchiveFile=$3" -cp "$2"
+    fi
+}
+
+# The variable and the security file make the JVM load the same classes as under a launcher.
+# shellcheck disable=SC2086
+train_clients() {
+    without_user_options env MATRIARCH_CALLER_ENVIRONMENT= "$java" $learning -Xmx256m "$1" -Xlog:disable $common \
+        "-Djava.security.properties=$libexec/dns.security" -cp "$2" io.matriarch.cli.ClientWarmUp "$3"
+}
 
 # --- the collector and the compilers -----------------------------------------------------------------------------------
 # Netty's Flight Recorder events take a fifth of the server's startup time. JVMFLAGS can enable them again.
@@ -199,13 +231,24 @@ case $command in
     bench | soak) options= ;;
     # Standard output belongs to elect's command. A small young generation keeps these long-running processes small.
     elect | sidecar)
-        options="$serial $c1_only -XX:MaxNewSize=8m -XX:+ExitOnOutOfMemoryError"
+        options="$serial $c1_only -XX:MaxNewSize=1m -XX:InitialRAMPercentage=0 -XX:StringTableSize=8192 -XX:+ExitOnOutOfMemoryError"
         # The counters for jps and jstat would wake an idle process 20 times a second. "jcmd PID" works without them.
         options="$options -XX:-UsePerfData"
+        # The JVM's own cleanup would wake it 5 times a second. A later JVM may reject these diagnostic options.
+        if [ "$major" -le 25 ]; then
+            options="$options -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=60000 -XX:GuaranteedSafepointInterval=60000"
+        fi
         options="$options -XX:+DisplayVMOutputToStderr $warnings_to_stderr"
+        ;;
+    # Java 17 loads the archived objects, such as the module graph, only with G1. Its threads would keep waking elect or a sidecar.
+    shell | version)
+        [ "$major" != 17 ] || serial=${serial:+-XX:+UseG1GC}
+        options="$serial $c1_only $warnings_to_stderr"
         ;;
     *) options="$serial $c1_only $warnings_to_stderr" ;;
 esac
+# Most methods of a client run only during its startup, where compiling them costs more than it saves. A higher factor slows TLS.
+[ "$archive_kind" != client ] || options="$options -XX:CompileThresholdScaling=4 -Dsun.reflect.inflationThreshold=1000"
 
 # --- the terminal ------------------------------------------------------------------------------------------------------
 if [ -t 1 ]; then

@@ -109,6 +109,12 @@ public final class Main implements Callable<Integer> {
             HelpCommand.class,
             Main.VersionCommand.class);
 
+    static {
+        // picocli would search the jar for Groovy, and load the types of converters that no option uses.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
+    }
+
     @Spec
     private CommandSpec spec;
 
@@ -123,15 +129,28 @@ public final class Main implements Callable<Integer> {
             System.exit(CommandLine.ExitCode.OK);
         }
         try {
-            CommandLine commandLine = commandLine(args);
-            if (!runsServer(args)) {
-                commandLine.setOut(commandLine.getOut());
-                reserveStandardOutput();
+            if (runsServer(args)) {
+                System.exit(commandLine(args).execute(args));
             }
+            PrintWriter out = new PrintWriter(System.out, true, standardOutputCharset());
+            reserveStandardOutput();
+            Runnable awaitPreloader = ClientPreloader.start(args);
+            CommandLine commandLine = commandLine(args).setOut(out);
+            awaitPreloader.run();
             System.exit(commandLine.execute(args));
         } catch (OutOfMemoryError e) {
             System.err.println("matriarch: " + LimitHints.outOfMemory());
             System.exit(CommandLine.ExitCode.SOFTWARE);
+        }
+    }
+
+    /** Returns the character set that picocli would choose. */
+    private static Charset standardOutputCharset() {
+        String name = System.getProperty("sun.stdout.encoding");
+        try {
+            return name == null ? Charset.defaultCharset() : Charset.forName(name);
+        } catch (IllegalArgumentException e) {
+            return Charset.defaultCharset();
         }
     }
 
@@ -148,7 +167,7 @@ public final class Main implements Callable<Integer> {
      * Leaves standard output to an existing writer, through which commands print their results. Everything else goes to standard error, such as
      * a user's Logback configuration or a JAAS module. Libraries are silent by default, because the commands report their errors.
      */
-    private static void reserveStandardOutput() {
+    static void reserveStandardOutput() {
         System.setOut(System.err);
         if (System.getProperties().putIfAbsent("matriarch.log.level", "WARN") == null) {
             System.setProperty("matriarch.log.libraryLevel", "OFF");

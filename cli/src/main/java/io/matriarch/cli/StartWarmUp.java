@@ -46,20 +46,11 @@ final class StartWarmUp {
         System.exit(haveServed ? demo : 1);
     }
 
-    /** Runs the commands that scripts start most often, without the user's context. Returns whether they succeeded. */
+    /** Covers the classes that other commands share with the client commands. Returns whether they succeeded. */
     static boolean runClientCommands() {
         try (TestEnsemble server = TestEnsemble.start(1)) {
-            String connection = " --context none --servers " + server.connectString();
-            return run("shell" + connection + " create /warm-up data")
-                    && run("shell" + connection + " get /warm-up")
-                    && run("shell" + connection + " ls /")
-                    && run("elect" + connection + " --path /warm-up --no-wait -- true");
+            return ClientWarmUp.runCommands(server.connectString());
         }
-    }
-
-    private static boolean run(String line) {
-        String[] arguments = line.split(" ");
-        return Main.commandLine(arguments).execute(arguments) == 0;
     }
 
     /** Returns whether three servers started and served clients for {@code busy}. The first server runs until the process exits. */

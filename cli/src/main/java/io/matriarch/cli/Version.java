@@ -12,6 +12,8 @@ final class Version implements IVersionProvider {
 
     static String line() {
         BuildInfo build = BuildInfo.CURRENT;
-        return "Matriarch " + build.version() + " on Java " + Runtime.version() + " (" + build.commitText() + ")";
+        // Runtime.version() gives the same text, but links lambdas for it.
+        String java = System.getProperty("java.runtime.version");
+        return "Matriarch " + build.version() + " on Java " + java + " (" + build.commitText() + ")";
     }
 }

@@ -252,12 +252,15 @@ class LauncherTest {
     void theUsersCollectorReplacesTheDefault(String variable, String value) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("options"), "-Da=b\n-XX:+UseG1GC\n");
         environment.put(variable, value);
-        assertThat(run(jdk, "", "shell")).doesNotContain("-XX:+UseSerialGC");
+        assertThat(run(jdk, "", "status")).doesNotContain("-XX:+UseSerialGC");
+        assertThat(run(jdk, "", "shell"))
+                .filteredOn("-XX:+UseG1GC"::equals)
+                .hasSize(variable.equals("JVMFLAGS") && value.contains("G1") ? 1 : 0);
     }
 
     @Test
     void otherOptionsKeepTheDefaultCollector() throws IOException, InterruptedException {
-        assertThat(run(jdk, "-XX:+UseCompressedOops -XX:+DisableExplicitGC --add-opens a/b=c", "shell"))
+        assertThat(run(jdk, "-XX:+UseCompressedOops -XX:+DisableExplicitGC --add-opens a/b=c", "status"))
                 .contains("-XX:+UseSerialGC");
     }
 

@@ -263,5 +263,11 @@ class ScriptsIT {
         installation.with("JVMFLAGS", "-Xlog:class+load");
         assertThat(installation.run("matriarch", "version").out())
                 .contains("io.matriarch.cli.Start source: shared objects file");
+        assertThat(installation.run("matriarch", "help").out())
+                .contains("picocli.CommandLine source: shared objects file");
+        assertThat(installation.run("matriarch", "shell", "help").out())
+                .as("the client does not look up the local host for a log that is off")
+                .contains("org.apache.zookeeper.Environment source: shared objects file")
+                .doesNotContain("org.apache.zookeeper.Environment$Entry");
     }
 }

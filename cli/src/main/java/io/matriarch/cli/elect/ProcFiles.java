@@ -1,13 +1,18 @@
 package io.matriarch.cli.elect;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /** Reads the files of a process in /proc. Each result is empty if the file does not exist (not Linux) or belongs to another user. */
 final class ProcFiles {
+    private static final int START_TIME_FIELD = 22;
+
     private ProcFiles() {}
 
     static Path path(ProcessHandle process, String file) {
@@ -15,8 +20,9 @@ final class ProcFiles {
     }
 
     static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(path(process, file), StandardCharsets.ISO_8859_1);
+        // In a new JVM, a stream costs a fraction of what Files.readString does.
+        try (InputStream in = new FileInputStream("/proc/" + process.pid() + "/" + file)) {
+            return new String(in.readNBytes(Integer.MAX_VALUE), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }
@@ -30,6 +36,18 @@ final class ProcFiles {
                 .map(line -> line.substring(name.length() + 1).strip())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns the start time in clock ticks since boot. Unlike that of ProcessHandle, it needs only one file. */
+    static OptionalLong startTicks(ProcessHandle process) {
+        String stat = read(process, "stat");
+        // The name may contain any character.
+        int start = stat.lastIndexOf(')');
+        for (int field = 2; field < START_TIME_FIELD && start >= 0; field++) {
+            start = stat.indexOf(' ', start + 1);
+        }
+        int end = stat.indexOf(' ', start + 1);
+        return start < 0 || end < 0 ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(stat, start + 1, end, 10));
     }
 
     static boolean ignores(ProcessHandle process, int signalNumber) {

@@ -3,6 +3,7 @@ package io.matriarch.cli.elect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,11 @@ final class ProcessTree {
 
     /** The processes seen so far, starting with the root process. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
+
+    private final long ownStartTicks = ProcFiles.startTicks(ProcessHandle.current()).orElse(0);
+
+    /** The processes that started before this one, and so cannot descend from it. A reused process id has another handle. */
+    private final Set<ProcessHandle> older = new HashSet<>();
 
     /** Tracks {@code first} and every process whose environment or limits contain the unique string {@code mark}. */
     ProcessTree(ProcessHandle first, String mark) {
@@ -63,6 +69,10 @@ final class ProcessTree {
     }
 
     private boolean isMarked(ProcessHandle one) {
+        if (older.contains(one) || ProcFiles.startTicks(one).orElse(ownStartTicks) < ownStartTicks) {
+            older.add(one);
+            return false;
+        }
         return ProcFiles.read(one, "limits").contains(mark)
                 || ProcFiles.read(one, "environ").contains(mark);
     }

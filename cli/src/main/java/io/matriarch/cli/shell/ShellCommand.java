@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -146,7 +145,6 @@ public final class ShellCommand implements Callable<Integer> {
 
     /** Rejects an option of the shell after the command, before the shell connects to servers that the user did not mean. */
     private void rejectMisplacedOption(String verb, List<String> arguments) throws ShellException {
-        CommandLine parser = ShellSyntax.parser(verb).orElseThrow();
         Optional<String> option = arguments.stream()
                 .takeWhile(word -> !word.equals("--"))
                 .map(word -> word.split("=", 2)[0])
@@ -158,7 +156,7 @@ public final class ShellCommand implements Callable<Integer> {
         }
         try {
             // The command may accept the word as data.
-            parser.parseArgs(arguments.toArray(new String[0]));
+            ShellSyntax.parser(verb).orElseThrow().parseArgs(arguments.toArray(new String[0]));
         } catch (ParameterException e) {
             throw ShellException.usage(verb + ": put " + option.get() + " before the command: matriarch shell "
                     + "[OPTIONS] " + verb + " … (put -- before data that starts with -)");

@@ -1,7 +1,5 @@
 package io.matriarch.cli.sidecar;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.ElectionFollower;
@@ -197,7 +195,7 @@ final class CandidateStream {
         }
         Duration lease = leadership == null ? Duration.ZERO : promise.extend(leadership, Duration.ofNanos(leftNanos));
         long intervalNanos = silenceNanos / LINES_PER_SILENCE;
-        ObjectNode line;
+        StreamLine line;
         if (leadership == null || lease.isZero()) {
             line = line(isSuspended ? "suspended" : isWaiting ? "waiting" : "joining");
         } else {
@@ -216,9 +214,8 @@ final class CandidateStream {
             intervalNanos = nextLineNanos(intervalNanos, lease);
         }
         if (leader != null) {
-            line.putObject("leader")
-                    .put("term", leader.sequence())
-                    .put("data", new String(leader.content(), StandardCharsets.UTF_8));
+            String data = new String(leader.content(), StandardCharsets.UTF_8);
+            line.put("leader", new StreamLine().put("term", leader.sequence()).put("data", data));
         }
         candidacy.problems().stream().findFirst().ifPresent(problem -> line.put("problem", problem.message()));
         if (channel.isWritable()) {
@@ -263,13 +260,13 @@ final class CandidateStream {
         }
     }
 
-    private static ObjectNode line(String state) {
-        return JsonNodeFactory.instance.objectNode().put("state", state);
+    private static StreamLine line(String state) {
+        return new StreamLine().put("state", state);
     }
 
-    private void send(ObjectNode line) {
+    private void send(StreamLine line) {
         var unused = channel.writeAndFlush(
-                new DefaultHttpContent(Unpooled.wrappedBuffer((line + "\n").getBytes(StandardCharsets.UTF_8))));
+                new DefaultHttpContent(Unpooled.wrappedBuffer(line.bytes())));
     }
 
     private void schedule(Runnable task, long nanos) {

@@ -1,6 +1,5 @@
 package io.matriarch.cli.sidecar;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.matriarch.candidate.ElectionSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -148,10 +147,9 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (stream != null) {
             stream.end("failed", reason);
         } else if (!hasRequest) {
-            String line =
-                    JsonNodeFactory.instance.objectNode().put("state", "failed").put("reason", reason) + "\n";
+            StreamLine line = new StreamLine().put("state", "failed").put("reason", reason);
             FullHttpResponse response = new DefaultFullHttpResponse(
-                    HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(line.getBytes(StandardCharsets.UTF_8)));
+                    HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(line.bytes()));
             HttpUtil.setContentLength(response, response.content().readableBytes());
             var unused = context.writeAndFlush(withHeaders(response)).addListener(ChannelFutureListener.CLOSE);
         }
