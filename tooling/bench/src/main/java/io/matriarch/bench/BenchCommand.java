@@ -3,6 +3,7 @@ package io.matriarch.bench;
 import io.matriarch.bench.batch.BatchCommand;
 import io.matriarch.bench.candidates.CandidatesCommand;
 import io.matriarch.bench.candidates.KillsCommand;
+import io.matriarch.bench.commands.CommandsCommand;
 import io.matriarch.bench.compare.CompareCommand;
 import io.matriarch.bench.elections.ElectionsCommand;
 import io.matriarch.bench.fairness.FairnessCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             BatchCommand.class,
             CandidatesCommand.class,
+            CommandsCommand.class,
             CompareCommand.class,
             FairnessCommand.class,
             ElectionsCommand.class,
