@@ -294,8 +294,10 @@ class LauncherTest {
         environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
         environment.put("_JAVA_OPTIONS", "-XX:+UseG1GC");
         run(jdk, "", "build");
-        assertThat(directory.resolve("checkout/cli/target/launcher/archive.log"))
+        assertThat(directory.resolve("checkout/cli/target/launcher/server-archive.log"))
                 .hasContent("[]");
+        assertThat(directory.resolve("checkout/cli/target/launcher/client-archive.log"))
+                .hasContent("[]\n[]");
     }
 
     @Test
