@@ -475,7 +475,7 @@ public final class DataTree {
     void afterChange(Znode node, String path) {
         long own = digests.of(node, path);
         digest += own;
-        if (!node.isUntouched()) {
+        if (node.ephemeralOwner() != 0) {
             node.mutableDetails().digest = (int) own;
         }
         size.countObjects(node, 1);

@@ -30,7 +30,10 @@ final class ZnodeDetails {
     /** 0, a session id, or a {@link NodeOwner} marker. */
     long owner;
 
-    /** The znode's {@link NodeDigest}, or 0 if it must be computed. */
+    /**
+     * The {@link NodeDigest} of an ephemeral znode, which a closeSession needs for all of them in one step. It is 0 for other znodes:
+     * computing their digest again before each change reveals corruption in memory.
+     */
     int digest;
 
     /** Creates the shared instance for an ACL. */
