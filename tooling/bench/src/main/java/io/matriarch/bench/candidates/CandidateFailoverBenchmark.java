@@ -1,5 +1,8 @@
 package io.matriarch.bench.candidates;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.matriarch.harness.proxy.TcpProxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -7,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Measures failover between two candidates on one server: the leader resigns or crashes, and the second candidate takes over. Each election
+ * Measures failover between candidates on one server: the leader resigns or crashes, and the second candidate takes over. Each election
  * uses a new path.
  */
 final class CandidateFailoverBenchmark {
@@ -15,13 +18,16 @@ final class CandidateFailoverBenchmark {
 
     private final int port;
     private final int timeoutMillis;
+    private final int candidates;
     private int elections;
 
     /**
      * Creates the benchmark.
      * @param port the client port of the local server
+     * @param candidates the size of each election; at least 2
      */
-    CandidateFailoverBenchmark(int port, int timeoutMillis) {
+    CandidateFailoverBenchmark(int port, int timeoutMillis, int candidates) {
+        this.candidates = candidates;
         this.port = port;
         this.timeoutMillis = timeoutMillis;
     }
@@ -43,9 +49,11 @@ final class CandidateFailoverBenchmark {
         await(firstLeads);
         MeasuredCandidate second = library.enter(direct(), path, timeoutMillis, secondLeads::complete);
         CandidateList.awaitSize(direct(), path, 2);
+        List<MeasuredCandidate> others = enterOthers(library, path);
         long beganNanos = System.nanoTime();
         first.leave();
         double millis = (await(secondLeads) - beganNanos) / 1e6;
+        others.forEach(MeasuredCandidate::end);
         second.end();
         first.end();
         return millis;
@@ -64,14 +72,29 @@ final class CandidateFailoverBenchmark {
             await(firstLeads);
             MeasuredCandidate second = library.enter(direct(), path, timeoutMillis, secondLeads::complete);
             CandidateList.awaitSize(direct(), path, 2);
+            List<MeasuredCandidate> others = enterOthers(library, path);
             proxy.dropTraffic();
             long overNanos = proxy.lastSentNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
             double millis = (await(secondLeads) - overNanos) / 1e6;
+            others.forEach(MeasuredCandidate::end);
             second.end();
             proxy.heal();
             first.end();
             return millis;
         }
+    }
+
+    /** Adds the candidates that wait behind the successor. */
+    private List<MeasuredCandidate> enterOthers(MeasuredCandidate.Library library, String path)
+            throws InterruptedException {
+        List<MeasuredCandidate> others = new ArrayList<>();
+        for (int i = 2; i < candidates; i++) {
+            others.add(library.enter(direct(), path, timeoutMillis, nanos -> {}));
+        }
+        if (!others.isEmpty()) {
+            CandidateList.awaitSize(direct(), path, candidates);
+        }
+        return others;
     }
 
     private static long await(CompletableFuture<Long> moment) throws InterruptedException {

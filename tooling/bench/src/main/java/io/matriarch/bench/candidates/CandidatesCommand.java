@@ -1,5 +1,7 @@
 package io.matriarch.bench.candidates;
 
+import org.jspecify.annotations.Nullable;
+
 import io.matriarch.bench.run.Runner;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.bench.summary.Table;
@@ -55,6 +57,16 @@ public final class CandidatesCommand implements Callable<Integer> {
     private int crashes;
 
     @Option(
+            names = "--election-size",
+            paramLabel = "N",
+            defaultValue = "2",
+            description = "Candidates in each election (default 2).")
+    private int candidates;
+
+    @Option(names = "--flavor", paramLabel = "NAME", description = "Use only a matriarch or only an apache server.")
+    private @Nullable Flavor flavor;
+
+    @Option(
             names = "--session-timeout",
             paramLabel = "TIME",
             converter = TimeSpan.OrIntMillis.class,
@@ -81,6 +93,10 @@ public final class CandidatesCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--runs, --crashes and --tick must be at least 1, and --session-timeout" + " at least two ticks");
         }
+        if (candidates < 2) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid value " + candidates + " for --election-size: expected at least 2");
+        }
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // suppress the client logs
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
@@ -93,7 +109,8 @@ public final class CandidatesCommand implements Callable<Integer> {
                 runs,
                 WARM_UPS);
         out.println(TABLE.header());
-        Runner.of(List.of(Flavor.values())).run(turn -> measure(turn.subject(), turn.directory(), out));
+        Runner.of(flavor == null ? List.of(Flavor.values()) : List.of(flavor))
+                .run(turn -> measure(turn.subject(), turn.directory(), out));
         return 0;
     }
 
@@ -101,11 +118,12 @@ public final class CandidatesCommand implements Callable<Integer> {
 
         EnsembleOptions options = EnsembleOptions.of(directory, flavor, 1)
                 .withSetting("tickTime", Integer.toString(tickMillis))
+                .withSetting("maxClientCnxns", "0")
                 .withApacheLogLevel("WARN");
         try (EnsembleProcess server = EnsembleProcess.start(options);
                 FsyncProbe file = FsyncProbe.in(directory)) {
             CandidateFailoverBenchmark benchmark = new CandidateFailoverBenchmark(
-                    server.server(1).clientAddress().getPort(), timeoutMillis);
+                    server.server(1).clientAddress().getPort(), timeoutMillis, candidates);
             List<MeasuredCandidate.Library> libraries = List.of(MeasuredCandidate.Library.values());
             Runner.of(libraries).rounds(WARM_UPS).run(turn -> benchmark.resignationMillis(turn.subject()));
             Map<MeasuredCandidate.Library, LatencySamples> samples = new EnumMap<>(MeasuredCandidate.Library.class);

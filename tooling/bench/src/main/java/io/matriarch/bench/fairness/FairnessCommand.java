@@ -42,8 +42,10 @@ public final class FairnessCommand implements Callable<Integer> {
             .left("server", 16)
             .right("quiet p99", 9)
             .right("quiet max", 9)
-            .right("heavy client", 12);
-    private static final int QUICK_DIVISOR = 100;
+            .right("heavy client", 12)
+            .right("server CPU", 10);
+    private static final double QUICK_SCALE = 0.01;
+    private static final int MAX_SCALE = 30;
 
     @Spec
     private CommandSpec spec;
@@ -69,6 +71,13 @@ public final class FairnessCommand implements Callable<Integer> {
             description = "Measure only matriarch or only apache.")
     private @Nullable Flavor flavor;
 
+    @Option(
+            names = "--scale",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Multiply the heavy client's work and the heap of 1 GB by N (default 1).")
+    private int scale;
+
     @Option(names = "--quick", description = "Run one round at a hundredth of the size, as a smoke test.")
     private boolean isQuick;
 
@@ -80,6 +89,10 @@ public final class FairnessCommand implements Callable<Integer> {
         if (rounds < 1) {
             throw new ParameterException(
                     spec.commandLine(), "Invalid value " + rounds + " for --rounds: expected at least 1");
+        }
+        if (scale < 1 || scale > MAX_SCALE) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid value " + scale + " for --scale: expected 1 to " + MAX_SCALE);
         }
         List<HeavyWorkload> workloads = workloads();
         PrintWriter err = spec.commandLine().getErr();
@@ -141,8 +154,8 @@ public final class FairnessCommand implements Callable<Integer> {
         boolean isSecure = workloads.get(0).isSecure();
         Path directory = turn.directory().resolve(isSecure ? "tls" : "plaintext");
         EnsembleOptions options = EnsembleOptions.of(directory, turn.subject(), 1)
-                .withHeapMegabytes(1024)
-                .withSetting("snapCount", "5000000")
+                .withHeapMegabytes(isQuick ? 1024 : 1024 * scale)
+                .withSetting("snapCount", Integer.toString(5_000_000 * scale))
                 .withSetting("maxClientCnxns", "0")
                 .withSetting("maxSessionTimeout", Integer.toString(BenchSession.TIMEOUT_MILLIS))
                 .withApacheLogLevel("WARN");
@@ -156,7 +169,7 @@ public final class FairnessCommand implements Callable<Integer> {
         }
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
                 FairnessRun run =
-                        new FairnessRun(ensemble.server(1).clientAddress(), isQuick ? QUICK_DIVISOR : 1, tls)) {
+                        new FairnessRun(ensemble.server(1), isQuick ? QUICK_SCALE : scale, tls)) {
             for (HeavyWorkload workload : workloads) {
                 FairnessRun.Result result = run.measure(workload);
                 results.computeIfAbsent(workload, key -> new EnumMap<>(Flavor.class))
@@ -175,7 +188,8 @@ public final class FairnessCommand implements Callable<Integer> {
                 of.label(),
                 medianCell(all, FairnessRun.Result::p99),
                 medianCell(all, FairnessRun.Result::max),
-                medianCell(all, FairnessRun.Result::heavy)))));
+                medianCell(all, FairnessRun.Result::heavy),
+                medianCell(all, FairnessRun.Result::cpu)))));
         out.flush();
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.bench.fairness;
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.wire.Acl;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
@@ -27,24 +28,26 @@ final class FairnessRun implements AutoCloseable {
     /** The quiet client also reads for this long before and after the heavy operation, which may leave work behind. */
     private static final Duration MARGIN = Duration.ofMillis(200);
 
+    private final ServerProcess process;
     private final InetSocketAddress server;
-    private final int divisor;
+    private final double scale;
     private final @Nullable SSLContext tls;
     private final List<BenchSession> sessions = new ArrayList<>();
     private boolean hasChildren;
 
-    /** The quiet client's latencies and the heavy client's total time, in milliseconds. */
-    record Result(double p99, double max, double heavy) {}
+    /** The quiet client's latencies, the heavy client's total time and the server's CPU time, in milliseconds. */
+    record Result(double p99, double max, double heavy, double cpu) {}
 
     private interface Operation {
         void run() throws IOException;
     }
 
-    /** Creates a run whose counts are divided by {@code divisor}. Heavy clients use {@code tls} unless it is null. */
-    FairnessRun(InetSocketAddress server, int divisor, @Nullable SSLContext tls) throws IOException {
+    /** Creates a run whose counts are multiplied by {@code scale}. Heavy clients use {@code tls} unless it is null. */
+    FairnessRun(ServerProcess process, double scale, @Nullable SSLContext tls) throws IOException {
         this.tls = tls;
-        this.server = server;
-        this.divisor = divisor;
+        this.process = process;
+        this.server = process.clientAddress();
+        this.scale = scale;
         open().call(create(QuietClient.PATH, 0, PERSISTENT));
     }
 
@@ -53,12 +56,14 @@ final class FairnessRun implements AutoCloseable {
         Operation heavy = prepare(workload, open());
         try (QuietClient quiet = new QuietClient(server)) {
             LockSupport.parkNanos(MARGIN.toNanos());
+            Duration cpuBefore = process.cpuTime();
             long startNanos = System.nanoTime();
             heavy.run();
             double heavyMillis = (System.nanoTime() - startNanos) / 1e6;
             LockSupport.parkNanos(MARGIN.toNanos());
             Statistics latencies = quiet.stop();
-            return new Result(latencies.p99(), latencies.max(), heavyMillis);
+            double cpuMillis = process.cpuTime().minus(cpuBefore).toNanos() / 1e6;
+            return new Result(latencies.p99(), latencies.max(), heavyMillis, cpuMillis);
         } finally {
             close();
         }
@@ -68,11 +73,11 @@ final class FairnessRun implements AutoCloseable {
         return switch (workload) {
             case LARGE_READS, TLS_LARGE_READS -> {
                 heavy.call(create("/large", 1_000_000, PERSISTENT));
-                yield () -> heavy.pipeline(2000 / divisor, i -> new Request.GetData("/large", false));
+                yield () -> heavy.pipeline(scaled(2000), i -> new Request.GetData("/large", false));
             }
             case LISTINGS -> {
                 createChildren(heavy);
-                yield () -> repeat(heavy, new Request.GetChildren("/wide", false, false));
+                yield () -> repeat(heavy, new Request.GetChildren("/wide", false, false), REPEATS);
             }
             case COUNTS -> {
                 createChildren(heavy);
@@ -91,7 +96,7 @@ final class FairnessRun implements AutoCloseable {
             }
             case CLOSE_EPHEMERALS -> {
                 heavy.call(create("/eph", 0, PERSISTENT));
-                heavy.pipeline(50_000 / divisor, i -> create("/eph/" + i, 0, EPHEMERAL));
+                heavy.pipeline(scaled(50_000), i -> create("/eph/" + i, 0, EPHEMERAL));
                 yield () -> heavy.call(new Request.CloseSession());
             }
             case SET_WATCHES -> setWatches(heavy);
@@ -103,10 +108,10 @@ final class FairnessRun implements AutoCloseable {
     /** Restores a watch on every child, in requests of about 128 KB as ZooKeeper's Java client does. */
     private Operation setWatches(BenchSession heavy) throws IOException {
         createChildren(heavy);
-        int each = 4000 / divisor;
+        int each = 4000;
         List<String> none = List.of();
-        return () -> heavy.pipeline(children() / each, i -> {
-            List<String> paths = IntStream.range(i * each, (i + 1) * each)
+        return () -> heavy.pipeline((children() + each - 1) / each, i -> {
+            List<String> paths = IntStream.range(i * each, Math.min((i + 1) * each, children()))
                     .mapToObj(FairnessRun::child)
                     .toList();
             return new Request.SetWatches(Long.MAX_VALUE, paths, none, none, none, none, false);
@@ -117,20 +122,21 @@ final class FairnessRun implements AutoCloseable {
         heavy.call(create("/multi", 0, PERSISTENT));
         Request set = new Request.SetData("/multi", Bytes.EMPTY, -1);
         Request multi = new Request.Multi(
-                IntStream.range(0, 10_000 / divisor).mapToObj(i -> set).toList());
-        return () -> repeat(heavy, multi);
+                IntStream.range(0, Math.min(10_000, scaled(10_000))).mapToObj(i -> set).toList());
+        // A larger multi would exceed jute.maxbuffer.
+        return () -> repeat(heavy, multi, Math.max(REPEATS, scaled(REPEATS)));
     }
 
     private Operation recursiveWatches(BenchSession heavy) throws IOException {
         heavy.call(create("/watched", 0, PERSISTENT));
-        for (int i = 0; i < Math.max(1, 200 / divisor); i++) {
+        for (int i = 0; i < Math.min(200, scaled(200)); i++) {
             open().call(new Request.AddWatch("/watched", RECURSIVE_MODE));
         }
-        return () -> heavy.pipeline(1000 / divisor, i -> create("/watched/" + i, 0, PERSISTENT));
+        return () -> heavy.pipeline(scaled(1000), i -> create("/watched/" + i, 0, PERSISTENT));
     }
 
-    private static void repeat(BenchSession heavy, Request request) throws IOException {
-        for (int i = 0; i < REPEATS; i++) {
+    private static void repeat(BenchSession heavy, Request request, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
             heavy.call(request);
         }
     }
@@ -148,8 +154,12 @@ final class FairnessRun implements AutoCloseable {
         heavy.pipeline(children(), i -> new Request.GetData(child(i), true));
     }
 
+    private int scaled(int count) {
+        return (int) Math.round(count * scale);
+    }
+
     private int children() {
-        return 300_000 / divisor;
+        return scaled(300_000);
     }
 
     /** Returns a path whose name has 24 characters. */

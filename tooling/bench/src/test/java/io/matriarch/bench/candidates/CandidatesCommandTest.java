@@ -9,6 +9,15 @@ import picocli.CommandLine;
 
 class CandidatesCommandTest {
     @Test
+    void tooSmallASize_isRejected() {
+        StringWriter err = new StringWriter();
+        CommandLine command = new CommandLine(new CandidatesCommand()).setErr(new PrintWriter(err));
+
+        assertThat(command.execute("--election-size", "1")).isEqualTo(2);
+        assertThat(err.toString()).contains("1 for --election-size");
+    }
+
+    @Test
     void timeoutBelowTwoTicks_isRefused() {
         StringWriter err = new StringWriter();
         int status = new CommandLine(new CandidatesCommand())

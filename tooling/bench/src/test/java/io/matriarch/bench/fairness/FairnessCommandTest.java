@@ -9,6 +9,15 @@ import picocli.CommandLine;
 
 class FairnessCommandTest {
     @Test
+    void tooSmallASize_isRejected() {
+        StringWriter err = new StringWriter();
+        CommandLine command = new CommandLine(new FairnessCommand()).setErr(new PrintWriter(err));
+
+        assertThat(command.execute("--scale", "0")).isEqualTo(2);
+        assertThat(err.toString()).contains("0 for --scale");
+    }
+
+    @Test
     void unknownWorkload_isRejectedWithTheNamesThatTheHelpLists() {
         StringWriter err = new StringWriter();
         CommandLine command = new CommandLine(new FairnessCommand()).setErr(new PrintWriter(err));
