@@ -125,6 +125,7 @@ public final class LeaderHeartbeats {
         Now now = clock.now();
         long lateNanos = Math.max(0, now.nanos() - nextNanos);
         nextNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));
+        lateness.postponeUntil(nextNanos);
         isAwaitingDisk = false;
         disk.end();
         number++;

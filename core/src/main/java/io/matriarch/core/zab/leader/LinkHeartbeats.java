@@ -43,7 +43,7 @@ public final class LinkHeartbeats {
     }
 
     /** The heartbeat interval, a fraction of the minimum timeout. */
-    static long intervalMillis(Limits limits) {
+    public static long intervalMillis(Limits limits) {
         int shortest = Math.min(limits.heartbeat().minMillis(), limits.syncMillis());
         return Math.max(1, shortest / HeartbeatConfig.BEATS);
     }

@@ -67,7 +67,7 @@ final class SessionCloses {
         }
     }
 
-    /** Starts the next round if the previous one is committed. Called after each step; heartbeats cause one at least every 50 ms. */
+    /** Starts the next round if the previous one is committed. Called after each step; every heartbeat causes one. */
     void advance() {
         while (!isEmpty() && hasRoom() && isReady(waiting.first())) {
             proposeNow(waiting.first().sessionId);

@@ -5,6 +5,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.leader.LeaderHeartbeats;
+import io.matriarch.core.zab.leader.LinkHeartbeats;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.StepClock;
@@ -61,6 +62,8 @@ public final class LeaderTimeout {
         timeoutMillis = heartbeat.silenceLimitMillis();
         minTimeoutMillis = heartbeat.minTimeoutMillis();
         restart();
+        lateness.postponeUntil(
+                clock.now().plusMillis(LinkHeartbeats.intervalMillis(limits) + TimerLateness.STALL_MILLIS));
         newestZxid = ping.zxid();
         if (!isEchoHeld) {
             isEchoHeld = true;

@@ -11,6 +11,9 @@ import io.matriarch.core.zab.Limits;
  * delayed several times along its path. Failure detection timeouts are then extended by {@link #allowanceMillis}. A single process pause
  * delays only one timer and extends nothing.
  *
+ * <p>While recent timers were punctual, the timer {@linkplain #postponeUntil waits for the next heartbeat}, so an idle server does not wake up
+ * for it. One late timer restores the full rate.
+ *
  * <p>Unnecessary elections do not extend the timeouts. On an idle machine an election takes a few milliseconds, which costs less than
  * detecting the next real failure later.
  */
@@ -31,6 +34,8 @@ public final class TimerLateness {
     private long deadlineNanos = Long.MAX_VALUE;
     private int pauseMillis;
     private long pauseEndNanos;
+    /** The number of consecutive timers that were not late. */
+    private long punctual;
 
     TimerLateness(Limits limits, StepClock clock) {
         this.limits = limits;
@@ -47,7 +52,16 @@ public final class TimerLateness {
     public void timePassed(Now now) {
         if (now.isAtOrAfter(deadlineNanos)) {
             late.add(now.nanos() - deadlineNanos);
+            punctual = now.millisSince(deadlineNanos) > STALL_MILLIS ? 0 : punctual + 1;
             deadlineNanos = now.plusMillis(INTERVAL_MILLIS);
+        }
+    }
+
+    /** Delays the next measurement until {@code nanos}, unless there is a sign of overload. */
+    public void postponeUntil(long nanos) {
+        timePassed(clock.now());
+        if (punctual >= TypicalDelay.REMEMBERED && usualMillis() <= STALL_MILLIS) {
+            deadlineNanos = nanos;
         }
     }
 
