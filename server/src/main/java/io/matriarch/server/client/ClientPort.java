@@ -24,6 +24,7 @@ import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
+import io.matriarch.server.link.Periodic;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.metrics.ClientMetrics;
@@ -42,6 +43,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +52,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -192,13 +193,7 @@ public final class ClientPort {
                 isUnified ? null : this::accept);
         this.secure =
                 new ClientSocket(transport, events, "TLS client port", backlog, channel -> accept(channel, true), null);
-        transport
-                .loop()
-                .scheduleWithFixedDelay(
-                        () -> closeStalled(System.nanoTime()),
-                        STALL_SCAN_MILLIS,
-                        STALL_SCAN_MILLIS,
-                        TimeUnit.MILLISECONDS);
+        Periodic.run(transport.loop(), Duration.ofMillis(STALL_SCAN_MILLIS), () -> closeStalled(System.nanoTime()));
     }
 
     private static ClientTlsSettings withHandshakeLimit(ClientTlsSettings settings, ServerConfig config) {

@@ -1,9 +1,8 @@
 package io.matriarch.server.election;
 
-import io.matriarch.server.config.QuorumTls;
-
 import io.matriarch.core.port.Event;
 import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Contact;

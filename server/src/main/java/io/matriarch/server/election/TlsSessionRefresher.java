@@ -7,7 +7,6 @@ import io.matriarch.server.link.Dialler;
 import io.matriarch.server.link.Gate;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
-
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;

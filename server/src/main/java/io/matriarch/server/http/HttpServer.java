@@ -3,17 +3,18 @@ package io.matriarch.server.http;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.Descriptors;
 import io.matriarch.server.link.Gate;
+import io.matriarch.server.link.Periodic;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Serves any number of HTTP ports on one thread. Methods may be called from any thread. */
@@ -57,7 +58,8 @@ public final class HttpServer {
     @Internal
     public void followMemory(Supplier<CompletableFuture<Long>> available) {
         Runnable poll = () -> available.get().thenAccept(this::limitMemory);
-        transport.loop().scheduleWithFixedDelay(poll, 0, MEMORY_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        transport.loop().execute(poll);
+        Periodic.run(transport.loop(), Duration.ofMillis(MEMORY_POLL_MILLIS), poll);
     }
 
     private void limitMemory(long availableBytes) {

@@ -181,7 +181,8 @@ public final class Listener {
     }
 
     private void bindNow(int attempted, InetSocketAddress address) {
-        ChannelFuture bound = binding.bind(address);
+        ChannelFuture bound = binding.bind(transport.bindAddress(address));
+        transport.addListener(address, bound.channel());
         channel = bound.channel();
         bound.addListener(done -> {
             if (!done.isSuccess()) {

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +56,18 @@ public final class PlainSocket extends NioSocketChannel {
         this.scratch = scratch;
     }
 
+    SocketChannel socket() {
+        return javaChannel();
+    }
+
     /** A listening channel that accepts {@link PlainSocket}s. */
     static final class Listening extends NioServerSocketChannel {
         private final ByteBuffer scratch;
 
-        Listening(ByteBuffer scratch) {
+        private final Predicate<SocketChannel> admits;
+
+        Listening(ByteBuffer scratch, Predicate<SocketChannel> admits) {
+            this.admits = admits;
             this.scratch = scratch;
         }
 
@@ -67,6 +75,10 @@ public final class PlainSocket extends NioSocketChannel {
         protected int doReadMessages(List<Object> accepted) throws IOException {
             SocketChannel socket = javaChannel().accept();
             if (socket == null) {
+                return 0;
+            }
+            if (!admits.test(socket)) {
+                DirectSocket.closeQuietly(socket);
                 return 0;
             }
             accepted.add(new PlainSocket(this, socket, scratch));

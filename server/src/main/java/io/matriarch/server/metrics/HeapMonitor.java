@@ -8,8 +8,10 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.HeapLayout;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.Periodic;
 import io.matriarch.wire.text.Sizes;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,8 +54,7 @@ public final class HeapMonitor {
             HeapLayout layout = JvmHeap.layout();
             JvmHeap heap = new JvmHeap();
             loop.execute(() -> limits.ledger().setLayout(layout, peer::tree));
-            loop.scheduleWithFixedDelay(
-                    () -> measure(heap, check, limits.ledger()), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+            Periodic.run(loop, Duration.ofMillis(PERIOD_MILLIS), () -> measure(heap, check, limits.ledger()));
         };
         loop.schedule(
                 () -> CompletableFuture.runAsync(load, BlockingWork.WRITER), PERIOD_MILLIS, TimeUnit.MILLISECONDS);

@@ -3,9 +3,10 @@ package io.matriarch.server.metrics;
 import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.Periodic;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,10 @@ public final class IntegrityMonitor {
     }
 
     /** Registers the metrics and warnings. {@code status} returns the core's status, and is called only on {@code loop}. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    public // the task ends with the event loop
-    static void register(
+    public static void register(
             Metrics metrics, ServerWarnings warnings, EventLoop loop, Supplier<@Nullable PeerStatus> status) {
         IntegrityMonitor monitor = new IntegrityMonitor(status);
-        loop.scheduleWithFixedDelay(monitor::refresh, 1, 1, TimeUnit.SECONDS);
+        Periodic.run(loop, Duration.ofSeconds(1), monitor::refresh);
         warnings.register(monitor::refresh);
         metrics.gauge(
                 "matriarch_awaiting_repair",

@@ -6,7 +6,9 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.core.tree.SequenceCounters.Usage;
 import io.matriarch.server.internal.Internal;
+import io.matriarch.server.link.Periodic;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,16 +35,14 @@ public final class SequenceMonitor {
     }
 
     /** Starts checking once per second. {@code core} returns null until the core has started. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    public // ends with the event loop
-    static void start(
+    public static void start(
             EventLoop loop,
             Supplier<@Nullable PeerInspection> core,
             ServerWarnings warnings,
             Consumer<TraceEvent> log) {
         SequenceMonitor monitor = new SequenceMonitor(core, log);
         warnings.register(monitor::warnings);
-        loop.scheduleWithFixedDelay(monitor::check, 1, 1, TimeUnit.SECONDS);
+        Periodic.run(loop, Duration.ofSeconds(1), monitor::check);
     }
 
     /** Logs a warning when it is new, which includes each additional percent, and repeats all warnings every hour. */

@@ -6,7 +6,6 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.OpenFiles;
 import io.netty.channel.EventLoop;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,10 @@ public final class ServerMetrics {
                     "max_file_descriptor_count", "limit on open file descriptors (ulimit -n)", files.most()::getAsLong);
         }
         loop.scheduleWithFixedDelay(registry::nextPeriod, PERIOD_MINUTES, PERIOD_MINUTES, TimeUnit.MINUTES);
-        measurePauses(loop, pauses, log);
+        Thread probe = new Thread(() -> measurePauses(log), "matriarch-pause-probe");
+        probe.setDaemon(true);
+        probe.start();
+        loop.terminationFuture().addListener(stopped -> probe.interrupt());
     }
 
     /** Returns the registry in which components declare their metrics. */
@@ -116,23 +118,24 @@ public final class ServerMetrics {
         }
     }
 
-    /** Measures pauses from garbage collection or CPU starvation by how late a sleep ends. Runs on the JDK's otherwise idle timer thread. */
-    private static void measurePauses(EventLoop loop, Latency pauses, Consumer<TraceEvent> log) {
-        long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_PROBE_MILLIS);
-        CompletableFuture.delayedExecutor(PAUSE_PROBE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> {
-                    long lateNanos = System.nanoTime() - dueNanos;
-                    pauses.addNanos(lateNanos);
-                    long millis = TimeUnit.NANOSECONDS.toMillis(lateNanos);
-                    if (millis >= LOGGED_PAUSE_MILLIS) {
-                        log.accept(new TraceEvent.Notice(
-                                TraceEvent.Topic.ZAB,
-                                "this process did not run for at least " + millis
-                                        + " ms [Detected pause in JVM or host machine]"));
-                    }
-                    if (!loop.isShuttingDown()) {
-                        measurePauses(loop, pauses, log);
-                    }
-                });
+    /** Measures pauses from garbage collection or CPU starvation by how late a sleep ends. Returns when it is interrupted. */
+    private void measurePauses(Consumer<TraceEvent> log) {
+        while (true) {
+            long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_PROBE_MILLIS);
+            try {
+                Thread.sleep(PAUSE_PROBE_MILLIS);
+            } catch (InterruptedException stopped) {
+                return;
+            }
+            long lateNanos = Math.max(0, System.nanoTime() - dueNanos);
+            pauses.addNanos(lateNanos);
+            long millis = TimeUnit.NANOSECONDS.toMillis(lateNanos);
+            if (millis >= LOGGED_PAUSE_MILLIS) {
+                log.accept(new TraceEvent.Notice(
+                        TraceEvent.Topic.ZAB,
+                        "this process did not run for at least " + millis
+                                + " ms [Detected pause in JVM or host machine]"));
+            }
+        }
     }
 }

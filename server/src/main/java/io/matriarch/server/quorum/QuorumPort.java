@@ -1,8 +1,5 @@
 package io.matriarch.server.quorum;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.server.config.MemberConfig;
@@ -30,7 +27,9 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
@@ -304,7 +303,9 @@ public final class QuorumPort {
     private void adopt(Channel channel, HostPort address, QuorumLink opener, Contact contact) {
         for (Map.Entry<QuorumLink, List<HostPort>> entry : connecting.entrySet()) {
             QuorumLink link = entry.getKey();
-            if (connecting.containsKey(opener) ? link == opener : entry.getValue().contains(address)) {
+            if (connecting.containsKey(opener)
+                    ? link == opener
+                    : entry.getValue().contains(address)) {
                 connecting.remove(link);
                 channel.pipeline().addLast(new FirstWord(contact, address), link);
                 link.begin(channel);

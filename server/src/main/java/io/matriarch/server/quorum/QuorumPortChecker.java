@@ -26,6 +26,7 @@ final class QuorumPortChecker {
     /** The default interval between checks. */
     static final int PAUSE_MILLIS = 2_000;
 
+    private final Transport transport;
     private final EventLoop loop;
     private final ClosingPorts closingPorts;
     private final NameLookup names;
@@ -50,6 +51,7 @@ final class QuorumPortChecker {
      */
     QuorumPortChecker(Transport transport, NameLookup names, int pauseMillis, Consumer<@Nullable String> listener) {
         this.pauseMillis = pauseMillis;
+        this.transport = transport;
         this.loop = transport.loop();
         this.closingPorts = transport.closingPorts();
         this.names = names;
@@ -154,10 +156,10 @@ final class QuorumPortChecker {
     }
 
     /** Returns why the address cannot be bound, or null if it can. Like a listening socket, it ignores connections in TIME_WAIT. */
-    private static @Nullable String bind(InetSocketAddress address) {
+    private @Nullable String bind(InetSocketAddress address) {
         try (SocketChannel trial = SocketChannel.open()) {
             trial.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            trial.bind(address);
+            trial.bind(transport.bindAddress(address));
             return null;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

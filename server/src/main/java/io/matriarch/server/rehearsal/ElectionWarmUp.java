@@ -1,15 +1,18 @@
 package io.matriarch.server.rehearsal;
 
+import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the election code. Three in-memory servers elect a leader, transfer leadership, lose the leader and elect another. A server may
  * run for months before it first leads, and the JVM would then load and link that code during the outage. This takes about 40% of the event
- * loop's busy time in a failover. One run is enough; more runs for the JIT gained nothing.
+ * loop's busy time in a failover. The far more expensive {@link JitWarmUp} follows if the server is idle.
  *
  * <p>The warm-up does not touch the real server, files or sockets. It feeds events to separate cores, as the simulator does.
  */
@@ -20,6 +23,8 @@ public final class ElectionWarmUp {
 
     /** The delay lets startup finish first, so that the warm-up does not compete with it for CPU. */
     private static final long DELAY_MILLIS = 2_000;
+    /** Leaves time for clients to reconnect, and spares short-lived servers the cost. */
+    private static final long JIT_DELAY_MILLIS = 10_000;
 
     private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final int LEADERS = 3;
@@ -30,17 +35,26 @@ public final class ElectionWarmUp {
 
     /** Starts the warm-up on a background thread after a short delay. Runs at most once per process. */
     public static void begin() {
+        begin(null, () -> false);
+    }
+
+    /** Like {@link #begin()}, and continues with the {@link JitWarmUp} unless {@code config} is null. */
+    public static void begin(@Nullable ServerConfig config, BooleanSupplier isServing) {
         if (!"false".equals(System.getProperty(PROPERTY)) && HAS_BEGUN.compareAndSet(false, true)) {
-            Thread thread = new Thread(ElectionWarmUp::runLater, "matriarch-warm-up");
+            Thread thread = new Thread(() -> runLater(config, isServing), "matriarch-warm-up");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private static void runLater() {
+    private static void runLater(@Nullable ServerConfig config, BooleanSupplier isServing) {
         try {
             TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
             run(LEADERS, LIMIT_NANOS);
+            if (config != null) {
+                TimeUnit.MILLISECONDS.sleep(JIT_DELAY_MILLIS);
+                JitWarmUp.run(config, isServing);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {

@@ -1,7 +1,5 @@
 /**
- * An in-memory warm-up of elections, so that the first real one runs code that is already loaded and linked.
- *
- * <p>May use: wire, core.
+ * Warm-ups, so that real elections and requests run code that is already loaded and compiled.
  */
 @NullMarked
 package io.matriarch.server.rehearsal;

@@ -1,18 +1,17 @@
 package io.matriarch.server.tls;
 
-import java.security.cert.Certificate;
-import java.util.Objects;
-import javax.net.ssl.SSLSession;
-import org.jspecify.annotations.Nullable;
-
 import io.matriarch.keys.internal.CertificateChains;
 import io.matriarch.server.config.KeyStoreFile;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /** The validity of the certificates that a port uses: the chains that it presents and the certificates that it trusts. */
 final class CertificateExpiry {

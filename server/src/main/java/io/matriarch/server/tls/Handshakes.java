@@ -1,7 +1,5 @@
 package io.matriarch.server.tls;
 
-import java.time.Instant;
-
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
@@ -14,6 +12,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

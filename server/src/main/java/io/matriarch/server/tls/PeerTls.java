@@ -1,19 +1,18 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.core.quorum.MemberAddress;
-import io.matriarch.wire.ServerId;
-import java.util.Objects;
-
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ImmediateExecutor;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 

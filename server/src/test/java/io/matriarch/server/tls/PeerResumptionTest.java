@@ -1,5 +1,7 @@
 package io.matriarch.server.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.harness.ensemble.FreePorts;
@@ -12,12 +14,14 @@ import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.election.ElectionPort;
 import io.matriarch.server.link.AddressBook;
+import io.matriarch.server.link.Gate;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
 import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.server.link.Transport;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
@@ -26,7 +30,10 @@ import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,20 +41,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.matriarch.server.link.Gate;
-import io.matriarch.server.link.Transport;
-import io.netty.channel.Channel;
-import io.netty.handler.ssl.SslHandler;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A follower resumes a TLS session with a new leader to which it has never connected as a learner (ELECTION-1.9). */
 @Timeout(60)

@@ -1,17 +1,23 @@
 package io.matriarch.server.internal.disk;
 
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.link.Periodic;
 import io.matriarch.server.metrics.Family;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.wire.ServerId;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -31,6 +37,13 @@ public final class DiskSpaceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final int DEFAULT_THRESHOLD_PERCENT = 90;
     private static final int INTERVAL_SECONDS = 2;
+    private static final Executor THREADS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            2L * INTERVAL_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new DefaultThreadFactory("matriarch-disk-room", true));
     private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final ServerId self;
@@ -59,9 +72,7 @@ public final class DiskSpaceMonitor {
     }
 
     /** Measures now, and then periodically for as long as {@code loop} runs. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    public // ends with the event loop
-    static DiskSpaceMonitor monitor(ServerConfig config, Metrics metrics, EventLoop loop) {
+    public static DiskSpaceMonitor monitor(ServerConfig config, Metrics metrics, EventLoop loop) {
         DiskSpaceMonitor monitor =
                 new DiskSpaceMonitor(config.self(), config.dataDir(), config.dataLogDir(), DiskUsage::of);
         monitor.measure();
@@ -75,7 +86,7 @@ public final class DiskSpaceMonitor {
                 Family.Type.GAUGE,
                 "size of the disks for snapshots (key=data) and the transaction log (key=log), in bytes",
                 () -> monitor.samples(DiskUsage::sizeBytes));
-        loop.scheduleWithFixedDelay(monitor::measureInBackground, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        Periodic.run(loop, Duration.ofSeconds(INTERVAL_SECONDS), monitor::measureInBackground);
         return monitor;
     }
 
@@ -99,9 +110,7 @@ public final class DiskSpaceMonitor {
 
     private void measureInBackground() {
         if (isMeasuring.compareAndSet(false, true)) {
-            Thread thread = new Thread(this::measure, "matriarch-disk-room");
-            thread.setDaemon(true);
-            thread.start();
+            THREADS.execute(this::measure);
         }
     }
 

@@ -1,9 +1,10 @@
 package io.matriarch.server.internal.disk;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.link.Periodic;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Logs a warning while an fsync of the log is blocked, at doubling intervals. Nothing else would report it before it completes. */
@@ -26,10 +27,8 @@ public final class FsyncWatchdog {
      *
      * @param directory the directory of the transaction log
      */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    public // the task ends with the event loop
-    static void begin(EventLoop loop, FsyncLatencies fsyncs, Path directory, Consumer<TraceEvent> warnings) {
-        loop.scheduleWithFixedDelay(new FsyncWatchdog(fsyncs, directory, warnings)::check, 1, 1, TimeUnit.SECONDS);
+    public static void begin(EventLoop loop, FsyncLatencies fsyncs, Path directory, Consumer<TraceEvent> warnings) {
+        Periodic.run(loop, Duration.ofSeconds(1), new FsyncWatchdog(fsyncs, directory, warnings)::check);
     }
 
     private void check() {

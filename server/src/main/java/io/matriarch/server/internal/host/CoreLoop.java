@@ -46,6 +46,8 @@ final class CoreLoop implements EventQueue {
     /** Steps within the same 2^17 ns, or 0.13 ms, share one reading of the wall clock. */
     private static final int WALL_CLOCK_SHIFT = 17;
 
+    private static final long MAX_EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final EventLoop loop;
     private final TraceLog traces;
     private final StepMonitor steps;
@@ -363,10 +365,10 @@ final class CoreLoop implements EventQueue {
     }
 
     /**
-     * Reschedules the timer only for an earlier deadline. Deadlines mostly move later, and an early wakeup costs less than rescheduling.
-     */
+     * Reschedules the timer, unless it would fire only slightly early. Under load, deadlines move a little later in every batch. */
     private void arm(long deadlineNanos) {
-        if (deadlineNanos == Long.MAX_VALUE || (alarm != null && alarmNanos - deadlineNanos <= 0)) {
+        long earlyNanos = deadlineNanos - alarmNanos;
+        if (deadlineNanos == Long.MAX_VALUE || (alarm != null && earlyNanos >= 0 && earlyNanos < MAX_EARLY_NANOS)) {
             return;
         }
         if (alarm != null) {

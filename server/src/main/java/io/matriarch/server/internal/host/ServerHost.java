@@ -39,6 +39,7 @@ import io.matriarch.server.link.Link;
 import io.matriarch.server.link.LinkTable;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.PeerGates;
+import io.matriarch.server.link.Periodic;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.Route;
 import io.matriarch.server.link.Transport;
@@ -58,6 +59,7 @@ import io.matriarch.server.waiting.WaitWatch;
 import io.matriarch.storage.StorageLane;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -66,19 +68,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * Hosts one core: wires it to the event loop, the ports and the storage thread. Except for the constructor and {@link #post}, methods run
  * on the event loop unless they say otherwise.
  */
 public final class ServerHost implements CoreLoop.Owner {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerHost.class);
 
     /** The timeout of a connection attempt that only checks, for a warning, whether a port is open. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
     private static final int LOG_TICK_SECONDS = 5;
 
+    private final Logger log;
     private final ServerConfig config;
     private final Transport transport;
     private final NameLookup names;
@@ -128,8 +131,8 @@ public final class ServerHost implements CoreLoop.Owner {
         this.unlockDirectories = unlockDirectories;
         this.config = config;
         this.traces = traces;
-        String name = "matriarch-" + config.self();
-        this.transport = new Transport(name, route);
+        this.log = traces.isMuted() ? NOPLogger.NOP_LOGGER : LoggerFactory.getLogger(ServerHost.class);
+        this.transport = new Transport((traces.isMuted() ? "matriarch-warm-up-" : "matriarch-") + config.self(), route);
         this.names = new NameLookup(transport.loop());
         this.metrics = new ServerMetrics(
                 config, transport.loop(), pause -> post(() -> traces.traceLimited(ServerMetrics.class, pause, pause)));
@@ -178,15 +181,26 @@ public final class ServerHost implements CoreLoop.Owner {
         traces.addListener(admin::traced);
         this.heap = new HeapMonitor(transport.loop(), metrics.registry(), warnings, coreLoop::trace);
         startMonitors(transport.loop());
+        beginLogging();
+    }
+
+    private void beginLogging() {
+        if (traces.isMuted()) {
+            storage.mute();
+            sessionRecord.close();
+            if (journal != null) {
+                journal.abandon();
+            }
+            return;
+        }
         traces.begin();
         PeerAuthorization.advisories(config)
                 .forEach(text -> traces.trace(new TraceEvent.Notice(TraceEvent.Topic.ZAB, text)));
     }
 
     /** Starts the periodic checks. Their warnings are reported in the order of registration. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the event loop
     private void startMonitors(EventLoop loop) {
-        loop.scheduleWithFixedDelay(traces::tick, LOG_TICK_SECONDS, LOG_TICK_SECONDS, TimeUnit.SECONDS);
+        Periodic.run(loop, Duration.ofSeconds(LOG_TICK_SECONDS), traces::tick);
         FsyncWatchdog.begin(loop, storage.fsyncLatencies(), config.dataLogDir(), coreLoop::trace);
         warnings.register(this::leaseWaitWarnings);
         warnings.register(diskSpace::warnings);
@@ -254,7 +268,7 @@ public final class ServerHost implements CoreLoop.Owner {
         try {
             transport.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.trace("the event loop has stopped", e);
+            log.trace("the event loop has stopped", e);
         }
     }
 
@@ -344,7 +358,7 @@ public final class ServerHost implements CoreLoop.Owner {
         }
         isHalting = true;
         if (!reason.isClean()) {
-            LOG.error("server {} stops: {}", config.self(), reason.text());
+            log.error("server {} stops: {}", config.self(), reason.text());
         }
         coreLoop.stop();
         if (journal != null) {
@@ -423,7 +437,7 @@ public final class ServerHost implements CoreLoop.Owner {
         traces.close();
         unlockDirectories.run();
         if (reason.isClean()) {
-            LOG.info("server {} stopped: {}", config.self(), reason.text());
+            log.info("server {} stopped: {}", config.self(), reason.text());
         }
         halted.complete(reason);
     }
@@ -482,7 +496,7 @@ public final class ServerHost implements CoreLoop.Owner {
 
     @Override
     public void defect(Throwable failure) {
-        LOG.error("server {}: the core failed", config.self(), failure);
+        log.error("server {}: the core failed", config.self(), failure);
         halt(StopReason.failed(
                 "internal error: " + failure + "; please report this bug with the log lines above",
                 StopReason.EXIT_UNEXPECTED));

@@ -1,7 +1,5 @@
 package io.matriarch.server.internal.words;
 
-import io.matriarch.wire.Bytes;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.LinkId;
@@ -12,6 +10,7 @@ import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.inspection.ConnectionStatus;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
