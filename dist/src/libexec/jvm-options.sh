@@ -212,8 +212,14 @@ set_server_options() {
     for later in 'java.lang.*::*,32.0' 'jdk.*::*,32.0' 'sun.invoke.*::*,32.0' 'java.util.*::*,8.0'; do
         options="$options -XX:CompileCommand=CompileThresholdScaling,$later"
     done
+    # Only code from C2 uses the CPU's instructions for AES-GCM.
+    for sooner in 'GHASH::*' AESCrypt::encryptBlock CounterMode::crypt; do
+        options="$options -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$sooner,0.02"
+    done
     if [ "$major" -lt 25 ]; then
         options="$options -XX:+UnlockDiagnosticVMOptions -XX:TypeProfileLevel=0"
+        # The counters for jstat would wake an idle server 20 times a second.
+        options="$options -XX:PerfDataSamplingInterval=1000"
     fi
     # Huge pages are freed faster. Request them only in madvise mode: "never" causes a JVM warning, and "always" needs no flag.
     { read -r huge_pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || huge_pages=
