@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -74,12 +75,13 @@ final class ClientWarmUp {
         String[] arguments = {"sidecar", "--context", "none", "--servers", servers, "--listen", "127.0.0.1:0"};
         PipedReader messages = new PipedReader(1 << 16);
         PrintWriter err = new PrintWriter(new PipedWriter(messages), true);
-        Thread sidecar = new Thread(() -> Main.commandLine(arguments).setErr(err).execute(arguments));
+        Thread sidecar =
+                new Thread(() -> Main.commandLine(arguments).setErr(err).execute(arguments));
         sidecar.setDaemon(true);
         sidecar.start();
         int port = Integer.parseInt(textAfter(LISTENING + "127.0.0.1:", new BufferedReader(messages)));
-        try (Socket leader = new Socket("127.0.0.1", port);
-                Socket waiter = new Socket("127.0.0.1", port)) {
+        try (Socket leader = new Socket(InetAddress.getLoopbackAddress(), port);
+                Socket waiter = new Socket(InetAddress.getLoopbackAddress(), port)) {
             join(leader, "\"leading\"");
             join(waiter, "\"waiting\"");
         }

@@ -1,15 +1,14 @@
 package io.matriarch.dist;
 
-import io.matriarch.harness.process.ProcessCommand;
-import io.matriarch.junit.VerifyTier;
-import java.time.Duration;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.process.ProcessCommand;
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,7 +34,9 @@ class ClientArchiveTest {
 
     @BeforeEach
     void install() throws IOException {
-        ProcessCommand.of("cp", "-r", "src/bin", "src/libexec", home.toString()).run().checked();
+        ProcessCommand.of("cp", "-r", "src/bin", "src/libexec", home.toString())
+                .run()
+                .checked();
         Files.writeString(home.resolve("bin/java"), JAVA);
         shell("mkdir lib && touch lib/matriarch.jar && chmod +x bin/*");
     }
@@ -43,7 +44,8 @@ class ClientArchiveTest {
     @Test
     void firstClient_createsItsArchive() {
         assertThat(shell("bin/matriarch elect -- ls --help")).doesNotContain("SharedArchiveFile");
-        await().atMost(Duration.ofMinutes(1)).until(() -> shell("ls lib").matches("classes-\\d+-client.jsa\\s+matriarch.jar\\s*"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> shell("ls lib").matches("classes-\\d+-client.jsa\\s+matriarch.jar\\s*"));
         assertThat(shell("bin/matriarch shell ls /")).contains("-client.jsa");
     }
 

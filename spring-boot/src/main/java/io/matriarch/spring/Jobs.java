@@ -1,10 +1,9 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.internal.election.SignaledCheck;
-
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.ScheduledJob;
+import io.matriarch.candidate.internal.election.SignaledCheck;
 import io.matriarch.candidate.internal.job.DrainingCheck;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,15 +1,14 @@
 package io.matriarch.storage;
 
-import java.util.HashMap;
-import java.util.Map;
-
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**

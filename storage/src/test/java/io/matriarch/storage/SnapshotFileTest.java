@@ -1,13 +1,12 @@
 package io.matriarch.storage;
 
-import io.matriarch.wire.MalformedException;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotEncoder;

@@ -1,8 +1,5 @@
 package io.matriarch.storage;
 
-import java.lang.management.ManagementFactory;
-import java.util.stream.IntStream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -13,11 +10,13 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -22,7 +22,8 @@ final class ProcessTree {
     /** The processes seen so far, starting with the root process. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-    private final long ownStartTicks = ProcFiles.startTicks(ProcessHandle.current()).orElse(0);
+    private final long ownStartTicks =
+            ProcFiles.startTicks(ProcessHandle.current()).orElse(0);
 
     /** The processes that started before this one, and so cannot descend from it. A reused process id has another handle. */
     private final Set<ProcessHandle> older = new HashSet<>();

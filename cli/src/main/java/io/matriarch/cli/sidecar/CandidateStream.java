@@ -265,8 +265,7 @@ final class CandidateStream {
     }
 
     private void send(StreamLine line) {
-        var unused = channel.writeAndFlush(
-                new DefaultHttpContent(Unpooled.wrappedBuffer(line.bytes())));
+        var unused = channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(line.bytes())));
     }
 
     private void schedule(Runnable task, long nanos) {

@@ -147,8 +147,8 @@ final class StreamHandler extends SimpleChannelInboundHandler<HttpObject> {
             stream.end("failed", reason);
         } else if (!hasRequest) {
             StreamLine line = new StreamLine().put("state", "failed").put("reason", reason);
-            FullHttpResponse response = new DefaultFullHttpResponse(
-                    HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(line.bytes()));
+            FullHttpResponse response =
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(line.bytes()));
             HttpUtil.setContentLength(response, response.content().readableBytes());
             var unused = context.writeAndFlush(withHeaders(response)).addListener(ChannelFutureListener.CLOSE);
         }

@@ -15,7 +15,8 @@ final class PicocliUpgrade {
 
     /** Rewrites picocli among the entries of a jar. */
     static void apply(Map<String, byte[]> entries) {
-        // Stack map frames need the class hierarchy. The merged jar cannot supply it: it has the signature files of one library.
+        // Stack map frames need the class hierarchy. The merged jar cannot supply it: it has the signature files of one
+        // library.
         ClassLoader types = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {

@@ -1,7 +1,6 @@
 package io.matriarch.candidate.internal.job;
 
 import io.matriarch.candidate.internal.election.SignaledCheck;
-
 import java.util.function.BooleanSupplier;
 
 /** A health check for one job that lets a run finish. An unavailable instance starts no run, and leaves once it is idle or overdue. */

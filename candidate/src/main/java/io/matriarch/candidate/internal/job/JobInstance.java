@@ -1,7 +1,5 @@
 package io.matriarch.candidate.internal.job;
 
-import io.matriarch.candidate.internal.election.SignaledCheck;
-
 import io.matriarch.candidate.JobRun;
 import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Schedule;
@@ -10,6 +8,7 @@ import io.matriarch.candidate.internal.blocking.TimeLimit;
 import io.matriarch.candidate.internal.concurrent.Deadline;
 import io.matriarch.candidate.internal.election.Candidate;
 import io.matriarch.candidate.internal.election.CandidateOptions;
+import io.matriarch.candidate.internal.election.SignaledCheck;
 import io.matriarch.candidate.internal.session.Session;
 import io.matriarch.candidate.internal.znode.ProcessIdentity;
 import io.matriarch.candidate.internal.znode.ResultCodes;
@@ -59,7 +58,8 @@ public final class JobInstance implements AutoCloseable {
                 new JobPlanner(settings.schedule(), settings.missedRuns(), settings.retries()),
                 work,
                 settings.clock());
-        if (election.healthCheck() instanceof SignaledCheck signaled && signaled.check() instanceof DrainingCheck check) {
+        if (election.healthCheck() instanceof SignaledCheck signaled
+                && signaled.check() instanceof DrainingCheck check) {
             check.attach(runner);
         }
         candidate = election.content(instance)

@@ -1,9 +1,8 @@
 package io.matriarch.bench.candidates;
 
+import io.matriarch.harness.proxy.TcpProxy;
 import java.util.ArrayList;
 import java.util.List;
-
-import io.matriarch.harness.proxy.TcpProxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -35,11 +35,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Measures the startup time of the client commands, and the cost of a waiting elect or sidecar.")
 public final class CommandsCommand implements Callable<Integer> {
-    private static final Table TABLE = new Table()
-            .left("metric", 30)
-            .right("median", 8)
-            .right("base", 8)
-            .left("ratio (99% interval)", 0);
+    private static final Table TABLE =
+            new Table().left("metric", 30).right("median", 8).right("base", 8).left("ratio (99% interval)", 0);
 
     @Spec
     private CommandSpec spec;
@@ -47,7 +44,8 @@ public final class CommandsCommand implements Callable<Integer> {
     @Option(
             names = "--base",
             paramLabel = "COMMIT",
-            description = "Also measure this commit of Matriarch, or a directory with a checkout or an unpacked tarball.")
+            description =
+                    "Also measure this commit of Matriarch, or a directory with a checkout or an unpacked tarball.")
     private @Nullable String base;
 
     @Option(

@@ -2,10 +2,10 @@ package io.matriarch.bench.commands;
 
 import io.matriarch.harness.process.ChildProcess;
 import io.matriarch.harness.process.ProcessCommand;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -84,7 +84,7 @@ final class CommandsRound {
             throws IOException, InterruptedException {
         String address = sidecar.awaitLine("listening on").strip();
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-        try (Socket service = new Socket("127.0.0.1", port)) {
+        try (Socket service = new Socket(InetAddress.getLoopbackAddress(), port)) {
             join(service);
             // Let the work of the startup finish.
             Thread.sleep(millis / 4);

@@ -168,8 +168,7 @@ public final class FairnessCommand implements Callable<Integer> {
             tls = certificates.contexts(certificates.issue("client")).get();
         }
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
-                FairnessRun run =
-                        new FairnessRun(ensemble.server(1), isQuick ? QUICK_SCALE : scale, tls)) {
+                FairnessRun run = new FairnessRun(ensemble.server(1), isQuick ? QUICK_SCALE : scale, tls)) {
             for (HeavyWorkload workload : workloads) {
                 FairnessRun.Result result = run.measure(workload);
                 results.computeIfAbsent(workload, key -> new EnumMap<>(Flavor.class))

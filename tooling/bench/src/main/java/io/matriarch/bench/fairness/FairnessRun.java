@@ -2,8 +2,8 @@ package io.matriarch.bench.fairness;
 
 import io.matriarch.bench.summary.Statistics;
 import io.matriarch.harness.ensemble.FourLetterWord;
-import io.matriarch.wire.Acl;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
@@ -121,8 +121,9 @@ final class FairnessRun implements AutoCloseable {
     private Operation largeMultis(BenchSession heavy) throws IOException {
         heavy.call(create("/multi", 0, PERSISTENT));
         Request set = new Request.SetData("/multi", Bytes.EMPTY, -1);
-        Request multi = new Request.Multi(
-                IntStream.range(0, Math.min(10_000, scaled(10_000))).mapToObj(i -> set).toList());
+        Request multi = new Request.Multi(IntStream.range(0, Math.min(10_000, scaled(10_000)))
+                .mapToObj(i -> set)
+                .toList());
         // A larger multi would exceed jute.maxbuffer.
         return () -> repeat(heavy, multi, Math.max(REPEATS, scaled(REPEATS)));
     }

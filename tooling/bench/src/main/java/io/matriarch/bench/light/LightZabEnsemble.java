@@ -1,7 +1,5 @@
 package io.matriarch.bench.light;
 
-import io.matriarch.harness.tls.KeyStores;
-
 import io.matriarch.bench.run.Build;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -10,6 +8,7 @@ import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.load.OutageProbe;
 import io.matriarch.harness.load.SequentialClient;
 import io.matriarch.harness.load.ZnodeClient;
+import io.matriarch.harness.tls.KeyStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,12 @@
 package io.matriarch.bench.workload;
 
-import io.matriarch.harness.tls.KeyStores;
-
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.load.HandshakeLoad;
 import io.matriarch.harness.load.LoadClient;
+import io.matriarch.harness.tls.KeyStores;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
