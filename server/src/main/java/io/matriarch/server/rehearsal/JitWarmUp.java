@@ -5,6 +5,7 @@ import io.matriarch.wire.ServerId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,13 +18,16 @@ final class JitWarmUp {
 
     static final int MAX_FAILURES = 3;
     /** A server that is never idle compiles its code by itself. */
-    static final int MAX_BUSY_CHECKS = 2_000;
+    static final int MAX_BUSY_CHECKS = 57;
+
+    /** A check reads several files and leaves garbage, so the pauses grow quadratically, to ten minutes in total. */
+    private static final long FIRST_PAUSE_MILLIS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(JitWarmUp.class);
 
     /** The steps of the warm-up, which all block. */
     interface Steps {
-        boolean isIdle() throws InterruptedException;
+        boolean isIdleAfter(long pauseMillis) throws InterruptedException;
 
         void rehearse() throws IOException, InterruptedException;
 
@@ -38,7 +42,8 @@ final class JitWarmUp {
             private RehearsalEnsemble.@Nullable Tls tls;
 
             @Override
-            public boolean isIdle() throws InterruptedException {
+            public boolean isIdleAfter(long pauseMillis) throws InterruptedException {
+                TimeUnit.MILLISECONDS.sleep(pauseMillis);
                 return SpareCapacity.measure().isEnough() && isServing.getAsBoolean();
             }
 
@@ -83,7 +88,7 @@ final class JitWarmUp {
 
     private static boolean awaitIdle(Steps steps) throws InterruptedException {
         for (int check = 0; check < MAX_BUSY_CHECKS; check++) {
-            if (steps.isIdle()) {
+            if (steps.isIdleAfter(FIRST_PAUSE_MILLIS * check * check)) {
                 return true;
             }
         }

@@ -16,7 +16,7 @@ class JitWarmUpTest {
         StringBuilder steps = new StringBuilder();
         JitWarmUp.run(new ServerId(1), new JitWarmUp.Steps() {
             @Override
-            public boolean isIdle() {
+            public boolean isIdleAfter(long pauseMillis) {
                 boolean isIdle = idle.getAsBoolean();
                 steps.append(isIdle ? 'i' : 'b');
                 return isIdle;
@@ -67,7 +67,12 @@ class JitWarmUpTest {
         "8,900,0.05,0.95,false"
     })
     void eachResourceMustBeSpare(int processors, long freeMegabytes, double ownCpu, double hostCpu, boolean isEnough) {
-        assertThat(new SpareCapacity(processors, freeMegabytes << 20, ownCpu, hostCpu).isEnough())
+        assertThat(new SpareCapacity(processors, freeMegabytes << 20, 1L << 30, ownCpu, hostCpu).isEnough())
                 .isEqualTo(isEnough);
+    }
+
+    @Test
+    void aSmallContainerHasNoRoomForTheCompilers() {
+        assertThat(new SpareCapacity(8, 180L << 20, 64L << 20, 0, 0).isEnough()).isFalse();
     }
 }
