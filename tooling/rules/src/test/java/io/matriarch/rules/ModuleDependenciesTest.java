@@ -117,6 +117,7 @@ class ModuleDependenciesTest {
         mayUse(
                 "harness",
                 "javax.security..",
+                "javax.crypto..",
                 "io.matriarch.wire..",
                 "com.sun.management..",
                 "org.HdrHistogram..",
