@@ -1,7 +1,7 @@
 package io.matriarch.dist;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.harness.process.ProcessCommand;
 import io.matriarch.junit.VerifyTier;
