@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the JVM compile the code for requests and failover, by running rehearsals while the real server is idle (ADR 10). */
+/** Has the JVM compile the code for requests and failover, by running temporary ensembles while the real server is idle (ADR 10). */
 final class JitWarmUp {
     /** Together, the rounds must exceed the launcher's {@code Tier4InvocationThreshold} for code that runs once per write. */
     static final int ROUNDS = 14;
@@ -29,7 +29,7 @@ final class JitWarmUp {
     interface Steps {
         boolean isIdleAfter(long pauseMillis) throws InterruptedException;
 
-        void rehearse() throws IOException, InterruptedException;
+        void runRound() throws IOException, InterruptedException;
 
         void releaseMemory() throws InterruptedException;
     }
@@ -39,7 +39,7 @@ final class JitWarmUp {
     /** Runs the warm-up for a real server. */
     static void run(ServerConfig config, BooleanSupplier isServing) throws InterruptedException {
         run(config.self(), new Steps() {
-            private RehearsalEnsemble.@Nullable Tls tls;
+            private LoopbackEnsemble.@Nullable Tls tls;
 
             @Override
             public boolean isIdleAfter(long pauseMillis) throws InterruptedException {
@@ -48,11 +48,11 @@ final class JitWarmUp {
             }
 
             @Override
-            public void rehearse() throws IOException, InterruptedException {
+            public void runRound() throws IOException, InterruptedException {
                 if (tls == null) {
-                    tls = RehearsalEnsemble.Tls.like(config);
+                    tls = LoopbackEnsemble.Tls.like(config);
                 }
-                Rehearsal.run(tls, isServing);
+                WarmUpRound.run(tls, isServing);
             }
 
             @Override
@@ -71,7 +71,7 @@ final class JitWarmUp {
         List<Exception> failures = new ArrayList<>();
         do {
             try {
-                steps.rehearse();
+                steps.runRound();
                 rounds++;
             } catch (IOException | RuntimeException e) {
                 failures.add(e);

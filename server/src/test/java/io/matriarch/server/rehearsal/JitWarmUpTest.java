@@ -23,7 +23,7 @@ class JitWarmUpTest {
             }
 
             @Override
-            public void rehearse() throws IOException {
+            public void runRound() throws IOException {
                 if (fails.getAsBoolean()) {
                     steps.append('F');
                     throw new IOException("no loopback interface");

@@ -11,8 +11,8 @@ import io.matriarch.core.zab.Limits;
  * delayed several times along its path. Failure detection timeouts are then extended by {@link #allowanceMillis}. A single process pause
  * delays only one timer and extends nothing.
  *
- * <p>While recent timers were punctual, the timer {@linkplain #postponeUntil waits for the next heartbeat}, so an idle server does not wake up
- * for it. One late timer restores the full rate.
+ * <p>While recent timers were punctual, the timer {@linkplain #postponeUntil waits for the next heartbeat}, so an idle server does not
+ * wake up for it. One late timer restores the full rate.
  *
  * <p>Unnecessary elections do not extend the timeouts. On an idle machine an election takes a few milliseconds, which costs less than
  * detecting the next real failure later.

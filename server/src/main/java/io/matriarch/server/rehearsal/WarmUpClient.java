@@ -12,8 +12,8 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** A minimal blocking client for a {@link Rehearsal}. The server module does not depend on ZooKeeper's client. */
-final class RehearsalClient {
+/** A minimal blocking client for a {@link WarmUpRound}. The server module does not depend on ZooKeeper's client. */
+final class WarmUpClient {
     private static final int SESSION_MILLIS = 30_000;
     private static final int EVENT_XID = -1;
     private static final int PING_XID = -2;
@@ -25,7 +25,7 @@ final class RehearsalClient {
     private int xid;
 
     /** Opens a session. The caller closes the socket. */
-    RehearsalClient(Socket socket) throws IOException {
+    WarmUpClient(Socket socket) throws IOException {
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         out = socket.getOutputStream();
         write(new ConnectRequest(0, 0, SESSION_MILLIS, 0, SessionPassword.of(0), true, false).encode());

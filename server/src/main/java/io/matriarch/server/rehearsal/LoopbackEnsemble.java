@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Three real hosts on a {@link PrivateNetwork}. Their files are in memory, and they log nothing. */
-final class RehearsalEnsemble implements Closeable {
+final class LoopbackEnsemble implements Closeable {
     static final int SERVERS = 3;
     /** Only a name: nothing is written there. */
     static final Path DATA_DIR = Path.of("/nonexistent/matriarch-warm-up");
@@ -90,7 +90,7 @@ final class RehearsalEnsemble implements Closeable {
         }
     }
 
-    RehearsalEnsemble(@Nullable Tls tls) throws IOException {
+    LoopbackEnsemble(@Nullable Tls tls) throws IOException {
         this.tls = tls;
     }
 
@@ -140,7 +140,7 @@ final class RehearsalEnsemble implements Closeable {
         TlsKeys keys = new TlsKeys(context, config.clientTls().isPresent() ? context : null, null, null);
         ServerHost host = new ServerHost(config, null, lane, () -> {}, TraceLog.muted(config.self()), keys, network);
         hosts.add(host);
-        RehearsalEnsemble.<ClientPorts>call(
+        LoopbackEnsemble.<ClientPorts>call(
                 host, bound -> host.begin(loader.recovered(), CoreSetup.configuration(config), null, bound));
     }
 
@@ -163,8 +163,8 @@ final class RehearsalEnsemble implements Closeable {
     }
 
     /** Opens a session, whose connection is closed with the ensemble. */
-    RehearsalClient connect(int index) throws IOException {
-        return new RehearsalClient(open(index));
+    WarmUpClient connect(int index) throws IOException {
+        return new WarmUpClient(open(index));
     }
 
     /** Sends four-letter words, as monitoring does. */

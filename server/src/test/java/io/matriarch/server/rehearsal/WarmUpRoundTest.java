@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 @VerifyTier
-class RehearsalTest {
+class WarmUpRoundTest {
     @TempDir
     Path dir;
 
@@ -48,7 +48,7 @@ class RehearsalTest {
         assertThat(log.list)
                 .filteredOn(line -> line.getLevel().isGreaterOrEqual(Level.INFO))
                 .isEmpty();
-        assertThat(RehearsalEnsemble.DATA_DIR).doesNotExist();
+        assertThat(LoopbackEnsemble.DATA_DIR).doesNotExist();
         assertThat(Await.isTrueWithin(Duration.ofSeconds(30), () -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().startsWith("matriarch-warm-up-"))))
                 .isTrue();
@@ -56,7 +56,7 @@ class RehearsalTest {
 
     @Test
     void aRoundSurvivesItsFailoverAndLeavesNoLogFileOrThread() throws Exception {
-        Rehearsal.run(null, () -> true);
+        WarmUpRound.run(null, () -> true);
         assertNoTrace();
     }
 
@@ -65,20 +65,20 @@ class RehearsalTest {
         Certificates certificates = new Certificates(dir);
         KeyStoreFile key = certificates.key("server", "dns:zk1.example.com");
         KeyStoreFile trust = certificates.trusting("trust", key);
-        RehearsalEnsemble.Tls tls = RehearsalEnsemble.Tls.like(ServerConfig.builder()
+        LoopbackEnsemble.Tls tls = LoopbackEnsemble.Tls.like(ServerConfig.builder()
                 .dataDir(dir)
                 .quorumTls(Certificates.tls(key, trust, true, false))
                 .clientTls(ClientTlsSettings.at("127.0.0.1", 0, Certificates.forClients(key, trust, false)))
                 .build());
         assertThat(tls.isForClients()).isTrue();
-        Rehearsal.run(tls, () -> true);
+        WarmUpRound.run(tls, () -> true);
         assertNoTrace();
     }
 
     @Test
     void aRoundEndsWhenTheRealServerStopsServing() throws Exception {
         AtomicInteger checks = new AtomicInteger();
-        Rehearsal.run(null, () -> checks.incrementAndGet() < 2);
+        WarmUpRound.run(null, () -> checks.incrementAndGet() < 2);
         assertThat(checks).hasValue(2);
         assertNoTrace();
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One round of the {@link JitWarmUp}: a temporary ensemble serves common requests and loses its leader. Compiled code omits the branches
  * that never ran, and is discarded when it needs one. Each round therefore includes the failover.
  */
-final class Rehearsal {
+final class WarmUpRound {
     private static final int WRITES_PER_BATCH = 50;
     private static final int BATCHES = 33;
     private static final int PIPELINED = 8;
@@ -25,16 +25,16 @@ final class Rehearsal {
     private static final String PARENT = "/warm-up";
     private static final String PATH = PARENT + "/data";
 
-    private Rehearsal() {}
+    private WarmUpRound() {}
 
     /** Runs one round, and releases all of its resources. Ends early if {@code mayContinue} returns false. */
-    static void run(RehearsalEnsemble.@Nullable Tls tls, BooleanSupplier mayContinue)
+    static void run(LoopbackEnsemble.@Nullable Tls tls, BooleanSupplier mayContinue)
             throws IOException, InterruptedException {
-        try (RehearsalEnsemble ensemble = new RehearsalEnsemble(tls)) {
+        try (LoopbackEnsemble ensemble = new LoopbackEnsemble(tls)) {
             int leader = ensemble.start();
-            List<RehearsalClient> clients = new ArrayList<>();
-            for (int i = 0; i < RehearsalEnsemble.SERVERS; i++) {
-                clients.add(ensemble.connect((leader + i) % RehearsalEnsemble.SERVERS));
+            List<WarmUpClient> clients = new ArrayList<>();
+            for (int i = 0; i < LoopbackEnsemble.SERVERS; i++) {
+                clients.add(ensemble.connect((leader + i) % LoopbackEnsemble.SERVERS));
             }
 
             clients.get(0).call(create(PARENT, 0), create(PATH, 0));
@@ -46,14 +46,14 @@ final class Rehearsal {
             }
             ensemble.sendWords(leader);
             ensemble.kill(leader);
-            for (RehearsalClient survivor : clients.subList(1, clients.size())) {
+            for (WarmUpClient survivor : clients.subList(1, clients.size())) {
                 survivor.call(new Request.SetData(PATH, Bytes.EMPTY, -1));
                 survivor.call(new Request.CloseSession());
             }
         }
     }
 
-    private static void sendBatch(RehearsalClient client) throws IOException {
+    private static void sendBatch(WarmUpClient client) throws IOException {
         Request read = new Request.GetData(PATH, false);
         for (int i = 0; i < WRITES_PER_BATCH; i++) {
             client.call(new Request.SetData(PATH, Bytes.wrap(new byte[MAX_DATA_BYTES >> (i % 8)]), -1));
