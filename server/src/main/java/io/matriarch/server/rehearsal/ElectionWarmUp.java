@@ -1,11 +1,11 @@
 package io.matriarch.server.rehearsal;
 
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,26 +35,34 @@ public final class ElectionWarmUp {
 
     /** Starts the warm-up on a background thread after a short delay. Runs at most once per process. */
     public static void begin() {
-        begin(null, () -> false);
+        start(() -> {});
     }
 
-    /** Like {@link #begin()}, and continues with the {@link JitWarmUp} unless {@code config} is null. */
-    public static void begin(@Nullable ServerConfig config, BooleanSupplier isServing) {
+    /** Like {@link #begin()}, and continues with the {@link JitWarmUp} for a running server. */
+    public static void begin(ServerConfig config, Supplier<PeerStatus> status) {
+        start(() -> {
+            TimeUnit.MILLISECONDS.sleep(JIT_DELAY_MILLIS);
+            JitWarmUp.run(config, status);
+        });
+    }
+
+    private interface NextStep {
+        void run() throws InterruptedException;
+    }
+
+    private static void start(NextStep next) {
         if (!"false".equals(System.getProperty(PROPERTY)) && HAS_BEGUN.compareAndSet(false, true)) {
-            Thread thread = new Thread(() -> runLater(config, isServing), "matriarch-warm-up");
+            Thread thread = new Thread(() -> runLater(next), "matriarch-warm-up");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private static void runLater(@Nullable ServerConfig config, BooleanSupplier isServing) {
+    private static void runLater(NextStep next) {
         try {
             TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
             run(LEADERS, LIMIT_NANOS);
-            if (config != null) {
-                TimeUnit.MILLISECONDS.sleep(JIT_DELAY_MILLIS);
-                JitWarmUp.run(config, isServing);
-            }
+            next.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.matriarch.server.rehearsal;
 
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,8 @@ final class JitWarmUp {
     private JitWarmUp() {}
 
     /** Runs the warm-up for a real server. */
-    static void run(ServerConfig config, BooleanSupplier isServing) throws InterruptedException {
+    static void run(ServerConfig config, Supplier<PeerStatus> status) throws InterruptedException {
+        BooleanSupplier isServing = () -> status.get().isServing();
         run(config.self(), new Steps() {
             private LoopbackEnsemble.@Nullable Tls tls;
 
@@ -57,7 +60,7 @@ final class JitWarmUp {
 
             @Override
             public void releaseMemory() throws InterruptedException {
-                UnusedMemory.release();
+                UnusedMemory.release(status.get());
             }
         });
     }

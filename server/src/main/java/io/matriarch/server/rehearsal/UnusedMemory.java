@@ -1,6 +1,6 @@
 package io.matriarch.server.rehearsal;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
+import io.matriarch.core.peer.PeerStatus;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import javax.management.JMException;
@@ -11,19 +11,23 @@ import org.slf4j.LoggerFactory;
 /** Returns the memory that the warm-up has touched to the operating system. A JVM that lacks one of the means keeps that part. */
 final class UnusedMemory {
     private static final Logger LOG = LoggerFactory.getLogger(UnusedMemory.class);
-    private static final String PERIODIC_GC = "G1PeriodicGCInterval";
-    /** G1 reads the option once per second. */
-    private static final long PERIODIC_GC_WAIT_MILLIS = 2_500;
+
+    /**
+     * Only a full collection frees the 50 MB of garbage that the warm-up promotes, and its pause grows with the live objects. Up to this
+     * many znodes, watches and sessions, it is like a young collection under load. A larger server has a use for the memory anyway.
+     */
+    private static final long MAX_OBJECTS = 50_000;
+
     /** The JVM frees the compilers' pooled memory at this interval. */
     private static final long COMPILER_POOL_MILLIS = 5_000;
 
     private UnusedMemory() {}
 
     /** Blocks for a few seconds. */
-    static void release() throws InterruptedException {
+    static void release(PeerStatus server) throws InterruptedException {
+        shrinkHeap((long) server.nodeCount() + server.watchCount() + server.sessionCount());
+        TimeUnit.MILLISECONDS.sleep(COMPILER_POOL_MILLIS);
         try {
-            shrinkHeap();
-            TimeUnit.MILLISECONDS.sleep(COMPILER_POOL_MILLIS - PERIODIC_GC_WAIT_MILLIS);
             ManagementFactory.getPlatformMBeanServer()
                     .invoke(
                             new ObjectName("com.sun.management:type=DiagnosticCommand"),
@@ -31,21 +35,13 @@ final class UnusedMemory {
                             null,
                             null);
         } catch (JMException | IllegalArgumentException unsupported) {
-            LOG.debug("this JVM does not release unused memory", unsupported);
+            LOG.debug("this JVM does not release unused native memory", unsupported);
         }
     }
 
-    /** Unlike {@code System.gc()}, G1's periodic collection shrinks the heap without a pause that grows with the tree. */
-    private static void shrinkHeap() throws InterruptedException {
-        HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        if (vm == null || !vm.getVMOption(PERIODIC_GC).getValue().equals("0")) {
-            return;
-        }
-        vm.setVMOption(PERIODIC_GC, "1000");
-        try {
-            TimeUnit.MILLISECONDS.sleep(PERIODIC_GC_WAIT_MILLIS);
-        } finally {
-            vm.setVMOption(PERIODIC_GC, "0");
+    static void shrinkHeap(long objects) {
+        if (objects <= MAX_OBJECTS) {
+            System.gc();
         }
     }
 }

@@ -1,0 +1,23 @@
+package io.matriarch.server.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.junit.VerifyTier;
+import java.lang.ref.WeakReference;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+@VerifyTier
+class UnusedMemoryTest {
+    @Test
+    void aSmallServerFreesPromotedGarbage() {
+        AtomicReference<Object> root = new AtomicReference<>(new Object());
+        WeakReference<Object> promoted = new WeakReference<>(root.get());
+        System.gc();
+        root.set(null);
+
+        UnusedMemory.shrinkHeap(1_000);
+
+        assertThat(promoted.get()).isNull();
+    }
+}
