@@ -100,6 +100,10 @@ final class SecuredEnsemble implements AutoCloseable {
         for (int sid : IDS) {
             configure(sid, memberLines() + settings);
             startServer(sid);
+            if (sid == IDS.size() / 2 + 1) {
+                // Server 1 must take part in the first election, because its console reads only its own journal.
+                awaitServing();
+            }
         }
         awaitServing();
         try (RawClient client = admin.connect()) {
