@@ -39,6 +39,8 @@ final class MeasuredEnsemble implements AutoCloseable {
                 EnsembleOptions.of(directory, Flavor.MATRIARCH, SERVERS)
                         .withLauncher(build.launcher())
                         .withHeapMegabytes(HEAP_MEGABYTES)
+                        // A server would warm itself up between two bursts, and that work would count as theirs.
+                        .withJvmFlag("-Dmatriarch.rehearsal=false")
                         .withJvmFlag(CpuTime.JVM_FLAG),
                 TIMEOUT);
     }
