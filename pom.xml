@@ -70,7 +70,7 @@
     <test.jvm.memory>-XX:+UseSerialGC -Xmx2g</test.jvm.memory>
     <test.jvm.options/>
     <test.perCpu>1</test.perCpu>
-    <!-- The JUnit tags that run in the phases test and integration-test; see "Tiers" in docs/testing.md. -->
+    <!-- The JUnit tags that run in the phases test and integration-test; see "Tiers" in docs/internals/testing.md. -->
     <test.tags.first>!release &amp; (smoke | !verify)</test.tags.first>
     <test.tags.second>!release &amp; !smoke &amp; verify</test.tags.second>
     <test.phase.first>test</test.phase.first>
@@ -382,7 +382,7 @@
 
   <profiles>
     <profile>
-      <!-- Also builds source jars, Javadoc jars and SBOMs. bin/release signs and uploads them; see docs/releasing.md. -->
+      <!-- Also builds source jars, Javadoc jars and SBOMs. bin/release signs and uploads them; see docs/internals/releasing.md. -->
       <id>publish</id>
       <build>
         <pluginManagement>

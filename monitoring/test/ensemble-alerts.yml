@@ -30,7 +30,7 @@ tests:
           - exp_labels: {severity: critical, job: "kubernetes-pods"}
             exp_annotations:
               summary: "kubernetes-pods is not serving clients because it has no leader. Look for 'no leader for' in the servers' logs;
-                see docs/disaster-recovery.md"
+                see docs/guide/disaster-recovery.md"
 
   - name: a failover that one scrape sees
     interval: 1m

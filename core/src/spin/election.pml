@@ -1,6 +1,6 @@
 /*
- * A model of Matriarch's departures from FastLeaderElection (docs/protocol/election.md), with enough of Zab to state agreement.
- * check.sh runs it. docs/testing.md describes the bounds and what the model leaves out.
+ * A model of Matriarch's departures from FastLeaderElection (docs/internals/protocol/election.md), with enough of Zab to state agreement.
+ * check.sh runs it. docs/internals/testing.md describes the bounds and what the model leaves out.
  *
  * Departures:
  *   - The final wait has any length, including none. This covers ELECTION-F1 to ELECTION-F3.

@@ -1,4 +1,4 @@
-# Alerts for Matriarch or ZooKeeper servers, their backups, and the services that use them. docs/monitoring.md explains how to load them.
+# Alerts for Matriarch or ZooKeeper servers, their backups, and the services that use them. docs/guide/monitoring.md explains how to load them.
 # Servers belong to one ensemble if they agree in these labels, any of which may be absent:
 #   cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble
 # The alerts depend on the recording rules before them in their group.
@@ -31,7 +31,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} is not serving clients because it has
-            no leader. Look for 'no leader for' in the servers' logs; see docs/disaster-recovery.md"
+            no leader. Look for 'no leader for' in the servers' logs; see docs/guide/disaster-recovery.md"
 
       # Prometheus cannot tell lost pods from an uninstalled ensemble, so this alert ends after an hour. It does not fire for servers or
       # releases that are still scraped under other labels.
@@ -91,7 +91,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has only {{ $value | humanizePercentage }} free space on its {{ $labels.key }} disk;
-            see docs/disaster-recovery.md"
+            see docs/guide/disaster-recovery.md"
 
       - alert: ZooKeeperTreeNearMemoryLimit
         expr: matriarch_tree_heap_bytes / matriarch_tree_heap_limit_bytes > 0.8
@@ -106,7 +106,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} rejects writes because the tree is at its memory limit: delete znodes or raise -Xmx;
-            see docs/disaster-recovery.md"
+            see docs/guide/disaster-recovery.md"
 
       - alert: ZooKeeperOutstandingRequests
         expr: outstanding_requests > 1000 and on (cluster, job, namespace, instance) zookeeper:server_up
@@ -176,7 +176,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }} has a znode under which sequential
-            creates fail; see docs/operations.md"
+            creates fail; see docs/guide/operations.md"
 
       - alert: ZooKeeperDifferentData
         expr: increase(digest_mismatches_count[10m]) > 0
@@ -196,19 +196,19 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/histories.md"
+          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/reference/histories.md"
 
       - alert: ZooKeeperDamagedFiles
         expr: matriarch_scrub_damaged_files > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has damaged snapshots or logs; check its disk; see docs/disaster-recovery.md"
+          summary: "{{ $labels.instance }} has damaged snapshots or logs; check its disk; see docs/guide/disaster-recovery.md"
 
       - alert: ZooKeeperDataFilesRemoved
         expr: increase(matriarch_data_file_losses[30m]) > 0 or matriarch_data_files_missing > 0
         labels: {severity: warning}
         annotations:
-          summary: "Another program removed or replaced data files of {{ $labels.instance }}; see docs/storage-faults.md"
+          summary: "Another program removed or replaced data files of {{ $labels.instance }}; see docs/reference/storage-faults.md"
 
       - alert: ZooKeeperRestartAtRisk
         expr: matriarch_scrub_restart_at_risk > 0
@@ -319,7 +319,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The job {{ $labels.name }} of {{ or $labels.ensemble $labels.app_kubernetes_io_instance $labels.job }}
-            has not succeeded for {{ $value | humanizeDuration }}. If its schedule explains that, set its limit; see docs/monitoring.md"
+            has not succeeded for {{ $value | humanizeDuration }}. If its schedule explains that, set its limit; see docs/guide/monitoring.md"
 
       - alert: MatriarchJobMissing
         expr: >-

@@ -13,7 +13,7 @@ founders: 3
 stopTimeoutSeconds: 600
 # If true, helm upgrade restarts or removes a server even while others are down. Set it back to false in the next upgrade.
 allowQuorumLoss: false
-# If true, new pods mount their volumes but run no server or backup. The runbooks in docs/kubernetes.md use this.
+# If true, new pods mount their volumes but run no server or backup. The runbooks in docs/guide/kubernetes.md use this.
 maintenance: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings follow. A 4lw.commands.whitelist here replaces the chart's, so start it
@@ -37,7 +37,7 @@ storage:
   # If empty, the cluster's default storage class is used.
   class: ""
 
-# A continuous backup (docs/backup.md): the Deployment RELEASE-backup, with its own volume. It gets a server's heap and resources.
+# A continuous backup (docs/guide/backup.md): the Deployment RELEASE-backup, with its own volume. It gets a server's heap and resources.
 backup:
   enabled: false
   retain: 7d
@@ -48,7 +48,7 @@ backup:
   # Prefer a storage class that does not fail together with the servers' volumes.
   class: ""
 
-# Choose a heap of twice the size of the tree, which may fill up to 71 % of it (docs/memory.md).
+# Choose a heap of twice the size of the tree, which may fill up to 71 % of it (docs/guide/memory.md).
 # The rest of the memory is for network buffers and the JVM itself.
 heapMegabytes: 512
 resources:
@@ -72,7 +72,7 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
-# For the Prometheus operator (docs/monitoring.md).
+# For the Prometheus operator (docs/guide/monitoring.md).
 monitoring:
   podMonitor: false
   # The alerts cover every ensemble that Prometheus scrapes, so enable them in one release only.

@@ -203,7 +203,7 @@ set_server_options() {
         *) options="$options -XX:MaxTenuringThreshold=1" ;;
     esac
     # Compile the request path early and JDK startup code late, and delay the C2 compiler. See
-    # docs/adr/0010-compilers-for-a-server-that-is-mostly-idle.md.
+    # docs/internals/adr/0010-compilers-for-a-server-that-is-mostly-idle.md.
     options="$options -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=32 -XX:Tier3MinInvocationThreshold=32"
     options="$options -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2500 -XX:Tier4CompileThreshold=60000"
     # A large multi or closeSession runs its loops only once, so they must be compiled while they run.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs mutation tests on a random sample of PIT's mutants. See docs/testing.md.
+# Runs mutation tests on a random sample of PIT's mutants. See docs/internals/testing.md.
 #
 #   run.sh DIR [OPTION...]              starts a run in DIR on a copy of the current sources, or resumes the run in DIR
 #   run.sh DIR survivors [OPTION...]    tests the survivors of that run again, with the current sources

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>matriarch-jmh</artifactId>
   <name>Matriarch :: jmh</name>
-  <description>JMH microbenchmarks of the codec, the tree and the core; see docs/testing.md</description>
+  <description>JMH microbenchmarks of the codec, the tree and the core; see docs/internals/testing.md</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

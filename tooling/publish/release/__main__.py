@@ -29,7 +29,7 @@ environment:
   RELEASE_DOWNLOADS_CREDENTIALS   USER:PASSWORD for --downloads
 
 Exits with 0 on success, 1 if a step failed, and 2 for invalid arguments.
-See docs/releasing.md."""
+See docs/internals/releasing.md."""
 
 
 def parse_options() -> argparse.Namespace:

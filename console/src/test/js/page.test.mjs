@@ -51,7 +51,7 @@ test('a chart does not label a peak as zero', () => {
 
 test('the page, the API and the manual give one whitelist fix', () => {
   const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-  assert.ok(read('../../../../docs/console.md').includes(`whitelist=srvr,jrnl,peer,${WORDS}\n`));
+  assert.ok(read('../../../../docs/guide/console.md').includes(`whitelist=srvr,jrnl,peer,${WORDS}\n`));
   assert.ok(read('../../main/java/io/matriarch/console/ensemble/Clients.java').includes(`Append ${WORDS} to`));
   assert.deepEqual(withoutWhitelistAdvice(['a is down.', 'Add busy to 4lw.commands.whitelist.']), ['a is down.']);
 });

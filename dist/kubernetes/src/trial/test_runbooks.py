@@ -1,4 +1,4 @@
-"""Runs the commands of docs/kubernetes.md as they are written."""
+"""Runs the commands of docs/guide/kubernetes.md as they are written."""
 
 from api import NAMESPACE, WORK, call, wait_for
 from release import ReleaseTest, runbook, settle, sh, upgrade

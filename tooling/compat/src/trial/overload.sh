@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the overload generator; see docs/testing.md. Without arguments, it lists the options.
+# Runs the overload generator; see docs/internals/testing.md. Without arguments, it lists the options.
 # Build first: mvn package -pl tooling/compat -am -DskipTests
 # MATRIARCH names another launcher than this clone's bin/matriarch.
 set -eu

@@ -354,7 +354,7 @@ public final class ElectionSession implements AutoCloseable {
          * Starts a {@link Witness} of this process's own if the host's witness service is absent or fails. It is a small shell that closes
          * the session when this process dies, so that the next candidate leads at once. Has no effect if {@code matriarch.witness} or
          * {@code MATRIARCH_WITNESS} is {@code none}. In a container that stops with the JVM, the shell is unreliable, and the session
-         * reports that there is no last will; see docs/last-will.md.
+         * reports that there is no last will; see docs/guide/last-will.md.
          */
         public Builder ownWitness() {
             witness.wantOwn();

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Compares docs/commands.md with the help texts. With {@code -Dmatriarch.rewrite=true}, it regenerates the page. */
+/** Compares docs/reference/commands.md with the help texts. With {@code -Dmatriarch.rewrite=true}, it regenerates the page. */
 class CommandReferenceTest {
-    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final Path PAGE = Path.of("../docs/reference/commands.md");
     private static final String MARKER =
             "<!-- CommandReferenceTest generates the rest of this page from the help texts. -->\n\n";
     private static final String REGENERATE =

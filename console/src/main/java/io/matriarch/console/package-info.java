@@ -4,7 +4,7 @@
  * <p>{@code Console} handles requests after {@code RequestFilter} has checked them. {@code Api} passes each to a subpackage. The views of
  * the page are in the resources, one script each.
  *
- * <p>Source: docs/console.md.
+ * <p>Source: docs/guide/console.md.
  */
 @NullMarked
 package io.matriarch.console;

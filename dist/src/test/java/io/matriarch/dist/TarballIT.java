@@ -40,7 +40,7 @@ class TarballIT {
         try (Stream<Path> top = Files.list(directory)) {
             assertThat(top).singleElement().asString().contains("matriarch-");
         }
-        assertThat(Stream.of("LICENSE", "README.md", "conf/zoo.cfg", "docs/operations.md", "lib/matriarch.jar"))
+        assertThat(Stream.of("LICENSE", "README.md", "conf/zoo.cfg", "docs/guide/operations.md", "lib/matriarch.jar"))
                 .allMatch(name -> Files.isRegularFile(installation.file(name)));
         for (String script : List.of("matriarch", "zkServer.sh", "zkCli.sh", "zkEnv.sh", "zkCleanup.sh")) {
             assertThat(installation.file("bin/" + script)).isExecutable();

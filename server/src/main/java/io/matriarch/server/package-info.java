@@ -4,7 +4,7 @@
  *
  * <p>The configuration API is in {@code server.config}. The other subpackages are implementation details and may change.
  *
- * <p>Source: docs/architecture.md, SURFACE-1. May use: its subpackages, wire, core, storage, Netty, SLF4J.
+ * <p>Source: docs/internals/architecture.md, SURFACE-1. May use: its subpackages, wire, core, storage, Netty, SLF4J.
  */
 @NullMarked
 package io.matriarch.server;

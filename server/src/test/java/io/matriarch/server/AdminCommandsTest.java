@@ -45,7 +45,7 @@ class AdminCommandsTest {
     private static final String HOST = "127.0.0.1";
     private static final List<String> ROLES = List.of("leader", "follower", "observer");
 
-    /** What is missing on purpose; docs/compatibility.md has the reasons. */
+    /** What is missing on purpose; docs/reference/compatibility.md has the reasons. */
     private static final Set<String> MISSING = Set.of("observers.observers[].queued_packets");
 
     @TempDir

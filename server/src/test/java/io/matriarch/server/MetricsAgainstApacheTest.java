@@ -160,7 +160,7 @@ class MetricsAgainstApacheTest {
 
     /** Rows that begin with the word standalone are for that role only. */
     static Set<String> documented(String role) throws IOException {
-        String page = Files.readString(Path.of("../docs/compatibility.md"));
+        String page = Files.readString(Path.of("../docs/reference/compatibility.md"));
         String section = page.substring(page.indexOf(HEADING) + HEADING.length());
         int end = section.indexOf("\n## ");
         Set<String> names = new TreeSet<>();

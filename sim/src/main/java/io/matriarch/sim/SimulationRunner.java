@@ -101,7 +101,7 @@ public final class SimulationRunner {
             if (again.traceHash() != result.traceHash()) {
                 failed(new SeedFailure(
                         seed,
-                        "DETERMINISM (docs/testing.md: equal seeds give equal effects)",
+                        "DETERMINISM (docs/internals/testing.md: equal seeds give equal effects)",
                         "two runs of this seed differ: " + result + " and " + again,
                         result.virtualNanos() / NANOS_PER_MILLI,
                         result.plan(),

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 
 /**
  * Asserts that the runs of {@code bin/matriarch simulate} catch a planted defect, with an invariant that names it. No seed is pinned, so a
- * change that shifts the runs needs no change here. See "Planted defects" in docs/testing.md for the system properties.
+ * change that shifts the runs needs no change here. See "Planted defects" in docs/internals/testing.md for the system properties.
  */
 final class DefectAssertions {
     private static final int SEEDS = 200;

@@ -8,12 +8,12 @@ final class DamagedLogException extends StorageException {
             "The damaged files were kept. If the other servers are healthy, move the contents of this server's"
                     + " version-2 to a safe place, except acceptedEpoch and currentEpoch, and restart the server:"
                     + " the leader will send it a snapshot. Otherwise restore a backup with"
-                    + " 'matriarch restore --data-dir', or accept the loss as described in docs/storage-faults.md";
+                    + " 'matriarch restore --data-dir', or accept the loss as described in docs/reference/storage-faults.md";
 
     private static final String STANDALONE_ADVICE =
             "The remaining files were kept. Check dataDir, dataLogDir and their mounts, and put any missing files back."
                     + " Otherwise restore a backup with 'matriarch restore --data-dir', or accept the loss as described in"
-                    + " docs/storage-faults.md";
+                    + " docs/reference/storage-faults.md";
 
     private final String description;
     private final String advice;

@@ -157,7 +157,7 @@ final class Recovery {
                 "If you restored, shortened or deleted files on purpose, delete " + marks.path()
                         + (options.isAlone() ? "" : " and the same file on every server")
                         + " to accept the rollback, and restart. Otherwise check dataLogDir and its mount, and put the missing logs"
-                        + " back or see docs/storage-faults.md");
+                        + " back or see docs/reference/storage-faults.md");
     }
 
     /** Reads the log again without applying it, and returns its first damage in the light of {@code known}; null if it has none. */

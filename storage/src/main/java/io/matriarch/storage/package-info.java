@@ -6,7 +6,7 @@
  * <p>The package uses no clocks, threads or locks, and supports one caller at a time. All I/O goes through the file system interface, so
  * that the simulator can inject a crash at any operation.
  *
- * <p>Source: docs/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, {@code core.port} for
+ * <p>Source: docs/internals/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, {@code core.port} for
  * the effects that it performs, and {@code core.quorum} for the configuration that one effect carries.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 /**
  * Reads and deletes many znodes at once, with ClickHouse Keeper's batch operations or with pipelined requests.
  *
- * <p>Source: docs/protocol/keeper.md.
+ * <p>Source: docs/internals/protocol/keeper.md.
  */
 @NullMarked
 package io.matriarch.admin.batch;

@@ -4,7 +4,7 @@
  * <p>{@code Journal} holds the entries of one server. {@code Elections} aligns the clocks of several journals and finds the elections.
  * The other classes describe one election as text, JSON or SVG.
  *
- * <p>Source: docs/elections.md.
+ * <p>Source: docs/guide/elections.md.
  */
 @NullMarked
 package io.matriarch.admin.journal;

@@ -1,7 +1,7 @@
 /**
  * Ranks the clients and paths of an ensemble by load, for {@code ensemble top} and the console.
  *
- * <p>Source: docs/monitoring.md.
+ * <p>Source: docs/guide/monitoring.md.
  */
 @NullMarked
 package io.matriarch.admin.load;

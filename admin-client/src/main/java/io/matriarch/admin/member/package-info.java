@@ -1,7 +1,7 @@
 /**
  * Adds, removes and replaces the members of a running ensemble. Start at {@code MemberChange}.
  *
- * <p>Source: docs/maintenance.md, ZAB-14.
+ * <p>Source: docs/guide/maintenance.md, ZAB-14.
  */
 @NullMarked
 package io.matriarch.admin.member;

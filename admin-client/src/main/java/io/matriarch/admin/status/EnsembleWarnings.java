@@ -233,7 +233,7 @@ public final class EnsembleWarnings {
         });
     }
 
-    /** Returns the known defect of a ZooKeeper release (see docs/compatibility.md), or null if no action is needed. */
+    /** Returns the known defect of a ZooKeeper release (see docs/reference/compatibility.md), or null if no action is needed. */
     static @Nullable String defectOf(String version) {
         Matcher release = RELEASE.matcher(version);
         if (version.contains("matriarch") || !release.matches()) {

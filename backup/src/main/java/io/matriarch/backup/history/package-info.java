@@ -3,7 +3,7 @@
  *
  * <p>It holds one tree and the session records in memory, and reads the log twice: for the summary, and to report each change.
  *
- * <p>Source: docs/backup.md.
+ * <p>Source: docs/guide/backup.md.
  */
 @NullMarked
 package io.matriarch.backup.history;

@@ -156,7 +156,7 @@ public final class QuorumRecovery {
                             "salvaged",
                             "--yes"));
         } catch (IOException nothingLeft) {
-            return " No state of this server can be read; see 'Damaged file' in docs/disaster-recovery.md.";
+            return " No state of this server can be read; see 'Damaged file' in docs/guide/disaster-recovery.md.";
         }
     }
 

@@ -2,7 +2,7 @@
  * Makes one survivor a working ensemble after the permanent loss of a majority. Start at {@code QuorumRecovery}.
  * {@code SetAside} empties a member whose history differs from the ensemble's.
  *
- * <p>Source: docs/disaster-recovery.md, ZAB-20.
+ * <p>Source: docs/guide/disaster-recovery.md, ZAB-20.
  */
 @NullMarked
 package io.matriarch.backup.recover;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses the forms of a {@link Moment} that docs/backup.md lists. */
+/** Parses the forms of a {@link Moment} that docs/guide/backup.md lists. */
 public final class MomentParser implements ITypeConverter<Moment> {
     private static final Pattern ZXID = Pattern.compile("0x([0-9a-f]{1,16})");
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,19}");

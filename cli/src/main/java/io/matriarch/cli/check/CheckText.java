@@ -118,7 +118,7 @@ public final class CheckText {
 
     /** Prints the result for every restriction. The caller has printed the details of the problems. */
     public void limits(ServerCheck check) {
-        title("Limits that ZooKeeper lacks (docs/compatibility.md#limits-and-refusals):");
+        title("Limits that ZooKeeper lacks (docs/reference/compatibility.md#limits-and-refusals):");
         beside("server heap", check.heap().toString());
         for (Status status : Status.values()) {
             List<String> ids = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An Apache ZooKeeper release. See docs/compatibility.md for the releases that can share an ensemble with Matriarch. */
+/** An Apache ZooKeeper release. See docs/reference/compatibility.md for the releases that can share an ensemble with Matriarch. */
 public record Release(int major, int minor, int patch) {
     private static final Pattern JAR = Pattern.compile("zookeeper-(\\d+)\\.(\\d+)\\.(\\d+)[^/]*\\.jar");
     private static final Pattern VERSION = Pattern.compile("Zookeeper version: (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Serve a web console and an HTTP API for an ensemble: server status, election timelines, candidates,"
-                    + " znodes and sessions. See docs/console.md.%n",
+                    + " znodes and sessions. See docs/guide/console.md.%n",
             "By default the console is read-only and listens on 127.0.0.1. A non-loopback --address requires --tls or"
                     + " --password. It also works with Apache ZooKeeper servers, which report fewer details.%n",
         },

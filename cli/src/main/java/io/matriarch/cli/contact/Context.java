@@ -19,7 +19,7 @@ import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A description of how to reach an ensemble: its servers, admin ports, TLS and credentials. See docs/contexts.md. The methods throw
+ * A description of how to reach an ensemble: its servers, admin ports, TLS and credentials. See docs/guide/contexts.md. The methods throw
  * IllegalArgumentException with a message that names the file and the key.
  */
 public final class Context {

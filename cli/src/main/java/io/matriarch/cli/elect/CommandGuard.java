@@ -179,7 +179,7 @@ final class CommandGuard implements Witness {
                 .filter(reason -> !Boolean.getBoolean("matriarch.hasInit"))
                 .ifPresent(reason -> warnOfSlowFailover(
                         reason + ", so the kernel kills the witness too. Use an init process that outlives"
-                                + " this process by a second (see docs/last-will.md)."));
+                                + " this process by a second (see docs/guide/last-will.md)."));
     }
 
     /** A will is offered again for each session and after each failure, so the same reason is reported only once. */

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
             "A service is a candidate while its request to /election?path=PATH or /lock?path=PATH is open. It receives"
                     + " a JSON line for each change and renewal, with a fencing token and the end of its lease on its own"
                     + " clock. Closing the connection resigns. A lease that was reported is never cut short, however"
-                    + " this process ends. See docs/other-languages.md.%n",
+                    + " this process ends. See docs/guide/other-languages.md.%n",
             "Exit status: 143 after SIGTERM; 2 for invalid arguments."
         },
         optionListHeading = "%nOptions:%n",

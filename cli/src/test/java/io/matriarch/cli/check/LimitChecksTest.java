@@ -83,7 +83,7 @@ class LimitChecksTest {
 
     @Test
     void manual_hasOneCompleteRowForEachResult() throws IOException {
-        String section = Files.readString(Path.of("../docs/compatibility.md"))
+        String section = Files.readString(Path.of("../docs/reference/compatibility.md"))
                 .split("## Limits and refusals", -1)[1]
                 .split("\n## ", -1)[0];
         List<List<String>> rows = section.lines()

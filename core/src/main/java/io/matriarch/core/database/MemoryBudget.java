@@ -1,7 +1,7 @@
 package io.matriarch.core.database;
 
 /**
- * The size of a server's heap, and the constants from which its {@link HeapLedger} starts. See docs/memory.md.
+ * The size of a server's heap, and the constants from which its {@link HeapLedger} starts. See docs/guide/memory.md.
  *
  * @param heapBytes the maximum heap size
  * @param treeLimitBytes the estimated tree size above which writes that grow the tree are rejected; {@link #NO_LIMIT} for none

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 /**
  * Majority quorums, except that one of exactly two servers is a quorum on its own while the oracle allows it (ELECTION-3.9). Quorums then
- * need not intersect. The oracle must guarantee that it never allows both servers at once (docs/configuration.md).
+ * need not intersect. The oracle must guarantee that it never allows both servers at once (docs/reference/configuration.md).
  *
  * <p>Deviation: if the oracle agrees, ZooKeeper accepts any set as a quorum, even the empty one, and so may commit a transaction that is on
  * no disk. Matriarch requires this server to be in the set.

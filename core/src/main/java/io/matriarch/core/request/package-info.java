@@ -13,7 +13,7 @@
  *   <li>{@code service}: the path of a request through all of these; start with {@code ClientService}
  * </ol>
  *
- * <p>Source: docs/protocol/client.md. This package and its subpackages may use: wire, {@code core.port}, {@code core.quorum},
+ * <p>Source: docs/internals/protocol/client.md. This package and its subpackages may use: wire, {@code core.port}, {@code core.quorum},
  * {@code core.tree}, {@code core.database}, {@code core.watch}, {@code core.session}, {@code core.table}.
  */
 @NullMarked

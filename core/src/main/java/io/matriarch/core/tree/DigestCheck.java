@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a tree's digest with the digests in the transactions that are applied to it (DISK-R17). Servers, recovery and the offline tools
- * all use this one comparison. The table "Digest mismatches" in docs/storage-faults.md says how each of them reacts.
+ * all use this one comparison. The table "Digest mismatches" in docs/reference/storage-faults.md says how each of them reacts.
  *
  * <p>A digest covers the whole tree. A match therefore proves the tree, regardless of its author, and clears all earlier mismatches. A
  * mismatch alone proves nothing, because ZooKeeper logs wrong digests for correct data (DISK-R18).

@@ -1,7 +1,7 @@
 package io.matriarch.core.zab;
 
 /**
- * A server's configured leadership preference (docs/elections.md). It does not affect votes. The elected server leads, and transfers
+ * A server's configured leadership preference (docs/guide/elections.md). It does not affect votes. The elected server leads, and transfers
  * leadership to a preferred server once that server has caught up.
  *
  * @param priority 0 to 255; among eligible servers, a higher priority is preferred

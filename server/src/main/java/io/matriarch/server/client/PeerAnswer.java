@@ -26,7 +26,7 @@ import io.matriarch.wire.election.PeerState;
  * @param forceMaxMicros the maximum latency of the last 256 fsyncs
  * @param silenceMillis the leader timeout without Matriarch heartbeats: tickTime times syncLimit
  * @param heartbeatMillis the maximum leader timeout between Matriarch servers, or 0 if heartbeats are disabled
- * @param priority the leader priority, 0 to 255 (docs/elections.md)
+ * @param priority the leader priority, 0 to 255 (docs/guide/elections.md)
  * @param stands whether it is willing to lead when another server could
  * @param config the committed membership (ELECTION-5.2)
  */

@@ -30,7 +30,7 @@ public final class AdminKeys {
                     "admin.serverPort", AdminSettings.DEFAULT_PORT, "", Section.MAX_PORT)
             .doc("The admin server listens on this port. 0 selects a free port.");
     static final Key<String> ADMIN_ADDRESS = SECTION.address("admin.serverAddress")
-            .doc("The admin server listens on this address. See [restricting access](security.md#the-admin-port).");
+            .doc("The admin server listens on this address. See [restricting access](../guide/security.md#the-admin-port).");
     static final Key<String> ADMIN_URL = SECTION.key("admin.commandURL", new UrlPath(), "/commands")
             .doc("The admin commands are served under this path.");
     static final Key<Integer> ADMIN_IDLE_TIMEOUT = SECTION.integerOrDefault(
@@ -39,7 +39,7 @@ public final class AdminKeys {
     static final Key<Boolean> ADMIN_HTTPS = SECTION.boolOrDefault("admin.forceHttps", false)
             .sinceZooKeeper3(6)
             .protectiveIf(true)
-            .doc("If true, the port accepts only [TLS](security.md#the-admin-port).");
+            .doc("If true, the port accepts only [TLS](../guide/security.md#the-admin-port).");
     static final Key<Boolean> ADMIN_UNIFICATION = SECTION.boolOrDefault("admin.portUnification", false)
             .conditional()
             .doc("If true, the port accepts both TLS and plaintext.");
@@ -54,10 +54,10 @@ public final class AdminKeys {
                     "admin.needClientAuth accepts only the certificates of ssl.quorum.trustStore");
     static final Key<Boolean> ADMIN_CLIENT_ACCESS = SECTION.boolOrDefault("admin.enforceClientAccess", true)
             .doc("If true, callers get [no more than the client port would give"
-                    + " them](security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
+                    + " them](../guide/security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
     static final Key<Boolean> ADMIN_SNAPSHOT = SECTION.boolOrDefault("admin.snapshot.enabled", true)
             .protectiveIf(false)
-            .doc("This enables the [snapshot](backup.md#copies-and-snapshots-of-one-server) command.");
+            .doc("This enables the [snapshot](../guide/backup.md#copies-and-snapshots-of-one-server) command.");
     public static final Key<Boolean> ADMIN_RESTORE = SECTION.boolOrDefault("admin.restore.enabled", true)
             .protectiveIf(false)
             .doc("This enables the restore command.");
@@ -66,7 +66,7 @@ public final class AdminKeys {
             .doc("This is the minimum time between two restores; a failed restore does not count. As in ZooKeeper,"
                     + " the minimum time between two snapshots is one thousandth of it.");
     static final Key<Boolean> CONSOLE = SECTION.boolOrDefault("console.enabled", false)
-            .doc("If true, the server serves the [web console](console.md#on-the-admin-port) at `/console`.")
+            .doc("If true, the server serves the [web console](../guide/console.md#on-the-admin-port) at `/console`.")
             .explain(Effect.WEB_CONSOLE);
     static final Key<String> CONSOLE_PASSWORD_PATH = SECTION.text("console.passwordPath", "")
             .protective()

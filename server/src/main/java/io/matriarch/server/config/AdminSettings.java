@@ -78,7 +78,7 @@ public record AdminSettings(
     }
 
     /**
-     * The settings of the web console and its API (docs/console.md).
+     * The settings of the web console and its API (docs/guide/console.md).
      *
      * @param mayWrite whether users can change znodes through it
      * @param password the password that every user must give; if null, plaintext requests are accepted only from this machine

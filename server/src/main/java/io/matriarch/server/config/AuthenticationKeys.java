@@ -21,7 +21,7 @@ final class AuthenticationKeys {
             .rejectsClients()
             .conditional()
             .lenient()
-            .doc("If true, [clients must authenticate](security.md#clients-that-must-authenticate) with one of the"
+            .doc("If true, [clients must authenticate](../guide/security.md#clients-that-must-authenticate) with one of the"
                     + " schemes in `enforce.auth.schemes`.")
             .explain(Effect.REQUIRED);
     static final Key<Set<String>> ENFORCED_SCHEMES = SECTION.key("enforce.auth.schemes", Syntax.NAMES, Set.of())
@@ -69,11 +69,11 @@ final class AuthenticationKeys {
     static final Key<String> SUPER_DIGEST = SECTION.text("DigestAuthenticationProvider.superDigest", "")
             .secret()
             .doc("This defines a superuser, who bypasses all ACLs. The value is `super:` followed by the"
-                    + " [digest](security.md#acls).")
+                    + " [digest](../guide/security.md#acls).")
             .explain("a client with this user's password is a superuser", "no digest superuser is configured");
     static final Key<String> AUTH_PROVIDER = SECTION.text("authProvider.", "")
             .protective()
-            .doc("Each line adds an [authentication scheme](security.md#authentication-schemes) to the built-in"
+            .doc("Each line adds an [authentication scheme](../guide/security.md#authentication-schemes) to the built-in"
                     + " `world`, `digest` and `ip`.")
             .explain("ACLs can use this scheme");
 

@@ -73,7 +73,7 @@ final class ClientKeys {
             .verbatim()
             .shownDefault("srvr, jrnl, peer")
             .doc("The server responds to these comma-separated [four-letter"
-                    + " words](monitoring.md#four-letter-words). `*` enables all of them.")
+                    + " words](../guide/monitoring.md#four-letter-words). `*` enables all of them.")
             .explain(Effect.WORDS);
     static final Key<Boolean> READ_ONLY_MODE = SECTION.key(
                     "readonlymode.enabled", BooleanSyntax.TRUE_OR_ANYTHING, false)

@@ -58,7 +58,7 @@ public record ConfigCheck(
      * Checks the file for the command-line tools. Not for applications.
      *
      * @param systemProperties null for the properties and environment of this process
-     * @param refusals receives the ID and the errors of each violated row of "Limits and refusals" in docs/compatibility.md
+     * @param refusals receives the ID and the errors of each violated row of "Limits and refusals" in docs/reference/compatibility.md
      */
     @Internal
     public static ConfigCheck of(

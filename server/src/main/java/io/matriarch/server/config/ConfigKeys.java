@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of all settings (SURFACE-1.2 and SURFACE-1.3), which the other {@code *Keys} classes declare by subject. Parsing, {@code
- * --check}, spelling suggestions, the detection of mistyped protective settings and the tables in docs/configuration.md derive from these
+ * --check}, spelling suggestions, the detection of mistyped protective settings and the tables in docs/reference/configuration.md derive from these
  * declarations. CONTRIBUTING.md describes how to add one.
  *
  * <p>The declarations are initialized during startup, so they are plain data and contain no lambdas.
  */
 final class ConfigKeys {
-    /** In the order of the rows in docs/configuration.md. */
+    /** In the order of the rows in docs/reference/configuration.md. */
     private static final List<Section> SECTIONS = List.of(
             AuthenticationKeys.SECTION,
             ClientSaslKeys.SECTION,

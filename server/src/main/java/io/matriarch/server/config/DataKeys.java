@@ -23,7 +23,7 @@ public final class DataKeys {
     static final Key<Optional<Path>> DATA_DIR = SECTION.path("dataDir", PathSyntax.DIRECTORY)
             .shownDefault("required")
             .doc("This directory contains `myid` and, in its `version-2` subdirectory, the snapshots and epoch"
-                    + " files. The server reports [misplaced data files](operations.md#misplaced-data-files).")
+                    + " files. The server reports [misplaced data files](../guide/operations.md#misplaced-data-files).")
             .explain(Effect.SNAPSHOT_DIRECTORY);
     static final Key<Optional<Path>> DATA_LOG_DIR = SECTION.path("dataLogDir", PathSyntax.DIRECTORY)
             .shownDefault("`dataDir`")
@@ -37,7 +37,7 @@ public final class DataKeys {
     static final Key<Boolean> CREATE_DATABASE = SECTION.boolOrFalse("db.autocreate", true)
             .sinceZooKeeper3(6)
             .doc(
-                    "If false, a member with an empty data directory does not vote ([lost disk](disaster-recovery.md#lost-disk)).")
+                    "If false, a member with an empty data directory does not vote ([lost disk](../guide/disaster-recovery.md#lost-disk)).")
             .explain(
                     "an empty directory becomes an empty database",
                     "a server with an empty directory does not vote until a leader sends it a snapshot");

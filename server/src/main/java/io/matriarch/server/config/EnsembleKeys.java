@@ -81,7 +81,7 @@ final class EnsembleKeys {
             .sinceZooKeeper3(5)
             .fileOnlyInZooKeeper()
             .doc(
-                    "If true, you can [change the membership](operations.md#changing-the-membership) while the servers run.")
+                    "If true, you can [change the membership](../guide/operations.md#changing-the-membership) while the servers run.")
             .explain(
                     "dynamic reconfiguration is enabled; a membership change rewrites this file",
                     "changing the membership requires editing this file and restarting");
@@ -92,7 +92,7 @@ final class EnsembleKeys {
                     Standing.MAX_PRIORITY,
                     "must be from 0 to " + Standing.MAX_PRIORITY + "; a higher value is preferred as leader")
             .doc(
-                    "The ensemble [prefers as leader](elections.md#choosing-the-leader) the server with the highest value.")
+                    "The ensemble [prefers as leader](../guide/elections.md#choosing-the-leader) the server with the highest value.")
             .explain("among equally up-to-date servers, the one with the highest priority leads; this server has {}");
     static final Key<Boolean> LEADER_STANDS = SECTION.bool("matriarch.leader.stands", Standing.DEFAULT.stands())
             .doc("If false, this server leads only when no other server can.")

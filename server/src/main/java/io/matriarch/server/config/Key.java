@@ -90,13 +90,13 @@ public final class Key<T> {
         this.feature = feature;
     }
 
-    /** Sets the description in docs/configuration.md, in Markdown. The default, range and source are added to it. */
+    /** Sets the description in docs/reference/configuration.md, in Markdown. The default, range and source are added to it. */
     Key<T> doc(String markdown) {
         description = markdown;
         return this;
     }
 
-    /** Replaces the default in docs/configuration.md, for a default that is computed or stands for "not set". */
+    /** Replaces the default in docs/reference/configuration.md, for a default that is computed or stands for "not set". */
     Key<T> shownDefault(String markdown) {
         shownDefault = markdown;
         return this;

@@ -52,11 +52,11 @@ final class NetworkKeys {
             .shownDefault("3")
             .from(FILE)
             .doc("3 selects FastLeaderElection. 0 to 2 select the [legacy"
-                    + " algorithms](elections.md#legacy-election-algorithms).")
+                    + " algorithms](../guide/elections.md#legacy-election-algorithms).")
             .explain(Effect.ALGORITHM);
     static final Key<Integer> HEARTBEAT_MIN = SECTION.integer(
                     "matriarch.heartbeat.minMillis", HeartbeatConfig.DEFAULT.minMillis(), "ms")
-            .doc("A follower [considers the leader failed](elections.md#failure-detection) after a heartbeat"
+            .doc("A follower [considers the leader failed](../guide/elections.md#failure-detection) after a heartbeat"
                     + " timeout of at least this length.")
             .explain(Effect.HEARTBEAT);
     static final Key<Integer> HEARTBEAT_MAX = SECTION.integer(

@@ -13,7 +13,7 @@ final class QuorumTlsKeys {
             .sinceZooKeeper3(5)
             .fileOnlyInZooKeeper()
             .protectiveIf(true)
-            .doc("If true, servers connect to each other with [TLS](security.md#tls-between-servers).")
+            .doc("If true, servers connect to each other with [TLS](../guide/security.md#tls-between-servers).")
             .explain(Effect.ENCRYPTION);
     static final Key<Boolean> QUORUM_UNIFICATION = SECTION.bool("portUnification", false)
             .sinceZooKeeper3(5)

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and collects keys that are listed under one heading of docs/configuration.md. Several sections can share a heading. */
+/** Creates and collects keys that are listed under one heading of docs/reference/configuration.md. Several sections can share a heading. */
 final class Section {
     static final int MAX_PORT = 65_535;
 

@@ -30,7 +30,7 @@ public final class ZnodeKeys {
             .explain("TTL znodes are enabled; use the same value on all servers", "TTL znodes are disabled");
     static final Key<Boolean> KEEPER = SECTION.bool("matriarch.keeper.enabled", false)
             .doc(
-                    "If true, the server offers [ClickHouse Keeper's operations](protocol/keeper.md) once all voters have this setting.")
+                    "If true, the server offers [ClickHouse Keeper's operations](../internals/protocol/keeper.md) once all voters have this setting.")
             .explain(
                     "ClickHouse Keeper's operations are offered once all voters have this setting",
                     "ClickHouse Keeper's operations are not offered");
@@ -44,7 +44,7 @@ public final class ZnodeKeys {
                     "treeHeapPercent", MemoryBudget.DEFAULT_TREE_PERCENT, "percent")
             .range(0, 90, "must be from 1 to 90, or 0 for no limit")
             .doc("When the tree uses more than this share of the heap, [writes that grow it are"
-                    + " rejected](memory.md#the-tree-limit). 0 disables the limit.")
+                    + " rejected](../guide/memory.md#the-tree-limit). 0 disables the limit.")
             .explain(
                     "writes that grow the tree beyond this share of the heap are rejected",
                     "the tree may grow until this server runs out of memory");

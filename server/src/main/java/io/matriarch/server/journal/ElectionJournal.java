@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records this server's election events in files that survive restarts (docs/elections.md).
+ * Records this server's election events in files that survive restarts (docs/guide/elections.md).
  *
  * <p>The journal never delays an election. Entries are buffered on the core thread. After a delay, when the election is usually over, a
  * background thread formats and writes them. That thread exits when it is idle. A write failure does not stop the server: the journal warns

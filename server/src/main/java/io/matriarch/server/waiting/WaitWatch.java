@@ -40,7 +40,7 @@ public final class WaitWatch {
     private static final int DEFAULT_RECOVER_SECONDS = 180;
 
     private static final String RECOVER_HINT =
-            "the missing servers are lost for good, 'matriarch recover' makes a survivor a working ensemble (docs/disaster-recovery.md)";
+            "the missing servers are lost for good, 'matriarch recover' makes a survivor a working ensemble (docs/guide/disaster-recovery.md)";
 
     private final int recoverSeconds = Integer.getInteger(RECOVER_PROPERTY, DEFAULT_RECOVER_SECONDS);
 

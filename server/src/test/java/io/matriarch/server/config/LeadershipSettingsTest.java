@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What zoo.cfg says about the lead (docs/elections.md). */
+/** What zoo.cfg says about the lead (docs/guide/elections.md). */
 class LeadershipSettingsTest {
     @TempDir
     Path dir;

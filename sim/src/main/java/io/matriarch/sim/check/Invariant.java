@@ -3,7 +3,7 @@ package io.matriarch.sim.check;
 /** The invariants that the simulator checks, with their rules in the specification. */
 public enum Invariant {
     ONE_LEADER_PER_EPOCH("ZAB-18.1, ZAB-18.2; ELECTION-8.13"),
-    ONE_LEADER_ANSWERS("ELECTION-8.1, docs/elections.md: a silent leader stops replying before another can lead"),
+    ONE_LEADER_ANSWERS("ELECTION-8.1, docs/guide/elections.md: a silent leader stops replying before another can lead"),
     PREFIX_CONSISTENCY("ZAB-18.3, ZAB-18.5 to ZAB-18.8: all servers deliver the same transactions in the same order"),
     ONE_MEANING_PER_ZXID("ZAB-18.4, ZAB-18.19: a zxid identifies exactly one proposed transaction"),
     DURABILITY("ZAB-18.10: an acknowledged write is on the disks of a quorum"),
@@ -36,7 +36,7 @@ public enum Invariant {
     SESSION_EPHEMERALS("ZAB-18.31, CLIENT-9.4: closing a session deletes exactly its ephemeral znodes"),
     TIME_TO_LIVE("CLIENT-9.5: a TTL znode expires only if it has no children and was unchanged for its TTL"),
     SESSION_EXPIRY("ZAB-18.36: no session expires before its timeout"),
-    LEASES_RUN_OUT("docs/backup.md: no ephemeral znode follows a restore before the former owners' session timeout"),
+    LEASES_RUN_OUT("docs/guide/backup.md: no ephemeral znode follows a restore before the former owners' session timeout"),
     SESSION_ANSWER("ZAB-18.35, CLIENT-3.2: a resumed session is alive, a refused one is not"),
     LOCAL_SESSION("ZAB-12: a local session is served only by the server that created it"),
     READ_ONLY("CLIENT-19, ZAB-D20: a server without a quorum acknowledges no write and changes nothing"),
@@ -87,7 +87,7 @@ public enum Invariant {
     OWN_CONFIGURATION("ZAB-14, ZAB-D22: /zookeeper/config shows the server's own configuration"),
     LEADER_KEPT("ZAB-18.47: short pauses and delays do not make a server leave an established leader"),
     HANGING_DISK_NOTICED(
-            "docs/elections.md: a leader whose disk hangs steps down within the heartbeat timeout, if others can lead"),
+            "docs/guide/elections.md: a leader whose disk hangs steps down within the heartbeat timeout, if others can lead"),
     SESSION_KEPT("CLIENT-10.1: a hanging disk alone does not expire the session of an active client"),
     PROGRESS("ZAB-18.44 to ZAB-18.46, ELECTION-8.15: a healthy, connected quorum commits within a bounded time"),
     LEDGER_BALANCED("ADR 14: when the clients have left, their requests, responses, events and watches hold no memory"),

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Wipes the data directory of a server at any moment and in any role, within the fault model of docs/guarantees.md: one server at a
+ * Wipes the data directory of a server at any moment and in any role, within the fault model of docs/guide/guarantees.md: one server at a
  * time, after the ensemble has formed.
  */
 final class DiskLossInjector {

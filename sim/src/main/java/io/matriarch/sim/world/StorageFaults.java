@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Injects corruption, lost files and foreign histories. All of them hit the same Matriarch server in one run, and the other voters are
  * always a quorum, so that the ensemble must recover. A fault waits until that server serves, because the high-water mark covers the log
- * only from then on (docs/storage-faults.md).
+ * only from then on (docs/reference/storage-faults.md).
  */
 final class StorageFaults {
     private static final long MILLI = 1_000_000;

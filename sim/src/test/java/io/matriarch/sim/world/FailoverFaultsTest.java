@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Injects every {@link FailoverFault} at every message of a failover, with the default timeouts. See "Faults during a failover" in
- * docs/testing.md. {@code -Dmatriarch.seeds=N} runs all setups with N seeds.
+ * docs/internals/testing.md. {@code -Dmatriarch.seeds=N} runs all setups with N seeds.
  */
 @ReleaseTier
 class FailoverFaultsTest {

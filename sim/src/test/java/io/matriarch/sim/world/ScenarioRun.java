@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Performs the commands of one scenario file, and returns the transcript of each. docs/testing.md lists the commands. */
+/** Performs the commands of one scenario file, and returns the transcript of each. docs/internals/testing.md lists the commands. */
 final class ScenarioRun {
     /** Starts the transcript line of a command that did not have the stated outcome. */
     static final String UNMET = "UNMET: ";

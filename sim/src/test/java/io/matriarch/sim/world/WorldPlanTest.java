@@ -27,7 +27,7 @@ class WorldPlanTest {
                 .isEqualTo(drawn().stream().map(WorldPlan::toString).toList());
     }
 
-    /** docs/elections.md; seeds 2000295, 2001125 and 2001277 demanded of such leaders what they cannot know. */
+    /** docs/guide/elections.md; seeds 2000295, 2001125 and 2001277 demanded of such leaders what they cannot know. */
     @Test
     void whereAnOracleSpeaksThereAreNoHeartbeats() {
         List<WorldPlan> withOracle =

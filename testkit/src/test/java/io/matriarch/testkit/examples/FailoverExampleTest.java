@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The examples of docs/testkit.md: what is shown there is between the marks here. */
+/** The examples of docs/guide/testkit.md: what is shown there is between the marks here. */
 @VerifyTier
 class FailoverExampleTest {
 

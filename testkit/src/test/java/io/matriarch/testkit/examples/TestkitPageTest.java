@@ -11,14 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/testkit.md shows code that is compiled and run. */
+/** docs/guide/testkit.md shows code that is compiled and run. */
 class TestkitPageTest {
     private static final Pattern SHOWN = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern MARKED = Pattern.compile("// page: \\w+\n(.*?)// page end", Pattern.DOTALL);
 
     @Test
     void everyJavaExampleOfThePageIsInATest_andEveryMarkedTestOnThePage() throws IOException {
-        List<String> shown = all(SHOWN, "../docs/testkit.md");
+        List<String> shown = all(SHOWN, "../docs/guide/testkit.md");
         List<String> marked = all(MARKED, "src/test/java/io/matriarch/testkit/examples/FailoverExampleTest.java");
         assertThat(shown).hasSizeGreaterThan(3).containsExactlyInAnyOrderElementsOf(marked);
     }

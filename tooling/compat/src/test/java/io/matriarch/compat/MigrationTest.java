@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** docs/migration.md with the newest release; the version matrix has the others. */
+/** docs/guide/migration.md with the newest release; the version matrix has the others. */
 @Timeout(180)
 @VerifyTier
 class MigrationTest {

@@ -94,7 +94,7 @@ class MonitorKeysTest {
 
     /** Names that are missing on purpose, by the manual. */
     static Set<String> documented() throws IOException {
-        String page = Files.readString(Path.of("../../docs/compatibility.md"));
+        String page = Files.readString(Path.of("../../docs/reference/compatibility.md"));
         Set<String> names = new TreeSet<>();
         for (String row : page.substring(page.indexOf("## Unsupported metrics"))
                 .lines()

@@ -1,5 +1,5 @@
 /**
- * The test tiers of docs/testing.md, and the console output of a test run. A test without a tier annotation runs in {@code mvn test}.
+ * The test tiers of docs/internals/testing.md, and the console output of a test run. A test without a tier annotation runs in {@code mvn test}.
  * This package uses only the JDK and JUnit.
  */
 @NullMarked

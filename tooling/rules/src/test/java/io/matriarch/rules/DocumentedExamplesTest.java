@@ -73,7 +73,7 @@ class DocumentedExamplesTest {
     @Test
     void everyExample_compiles() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (String page : List.of("docs/last-will.md", "docs/installation.md", "README.md")) {
+        for (String page : List.of("docs/guide/last-will.md", "docs/guide/installation.md", "README.md")) {
             String text =
                     Snippets.withoutQuotes(Files.readString(Repository.root().resolve(page)));
             all(INDENTED, FENCED.matcher(text).replaceAll("")).stream()
@@ -113,7 +113,7 @@ class DocumentedExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/spring-boot.md", "docs/candidate.md", "docs/recipes.md"})
+    @ValueSource(strings = {"docs/guide/spring-boot.md", "docs/guide/candidate.md", "docs/guide/recipes.md"})
     void everyJavaBlock_hasAMarker(String page) throws IOException {
         assertThat(all(
                         FENCED,

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Enforces the table of modules in docs/architecture.md. */
+/** Enforces the table of modules in docs/internals/architecture.md. */
 @VerifyTier
 class ModuleDependenciesTest {
     /** The JDK, and annotations without code. */
@@ -46,8 +46,8 @@ class ModuleDependenciesTest {
 
     @Test
     void storage_usesWireAndTheCoresPort() {
-        // docs/adr/0002: the lane that performs the core's storage effects runs under the server and the simulator.
-        // docs/adr/0007: one of them stores configurations.
+        // docs/internals/adr/0002: the lane that performs the core's storage effects runs under the server and the simulator.
+        // docs/internals/adr/0007: one of them stores configurations.
         mayUse("storage", "io.matriarch.wire..", "io.matriarch.core.port..", "io.matriarch.core.quorum..");
     }
 

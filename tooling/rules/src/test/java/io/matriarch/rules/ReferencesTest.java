@@ -93,12 +93,12 @@ class ReferencesTest {
 
     @Test
     void everyPackageAndClassOnTheArchitecturePage_exists() {
-        assertNamesExist("docs/architecture.md");
+        assertNamesExist("docs/internals/architecture.md");
     }
 
     @Test
     void everyClassThatZooKeepersCodeIsMappedTo_exists() {
-        assertNamesExist("docs/protocol/README.md", "zoo.cfg", "org.apache.zookeeper.server");
+        assertNamesExist("docs/internals/protocol/README.md", "zoo.cfg", "org.apache.zookeeper.server");
     }
 
     private static void assertNamesExist(String page, String... foreign) {
@@ -118,7 +118,7 @@ class ReferencesTest {
     void everyInvariantOnTheGuaranteesPage_exists() {
         String declarations =
                 text(Repository.root().resolve("sim/src/main/java/io/matriarch/sim/check/Invariant.java"));
-        List<String> names = CONSTANT.matcher(text(Repository.root().resolve("docs/guarantees.md")))
+        List<String> names = CONSTANT.matcher(text(Repository.root().resolve("docs/guide/guarantees.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class WitnessSelector {
     private static final String CONTAINER_ADVICE =
             ", so the kernel kills its own witness too. Run 'matriarch witness' as a sidecar,"
-                    + " or use an init process that outlives this process by a second (see docs/last-will.md).";
+                    + " or use an init process that outlives this process by a second (see docs/guide/last-will.md).";
 
     private @Nullable Supplier<? extends Witness> supplier;
     private boolean isOwnWanted;

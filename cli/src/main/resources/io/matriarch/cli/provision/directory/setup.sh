@@ -92,7 +92,7 @@ require_unused_host() {
         # A server without a transaction log has never had a client.
         if ls /var/lib/matriarch/version-2/log.* > /dev/null 2>&1 &&
             [ "$("$home/bin/matriarch" shell --context none --servers 127.0.0.1:2181 ls / 2> /dev/null)" != '[zookeeper]' ]; then
-            fail "the standalone server on this host has data. To keep it, see docs/standalone.md." \
+            fail "the standalone server on this host has data. To keep it, see docs/guide/standalone.md." \
                 "Otherwise stop the server, and move /var/lib/matriarch/version-2 away."
         fi
         [ "$data" != /var/lib/matriarch ] || return 0

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Transfers leadership from an established leader to another server, without an election and without disconnecting clients
- * (docs/elections.md).
+ * (docs/guide/elections.md).
  *
  * <pre>{@code
  * leader                                        Matriarch followers and observers

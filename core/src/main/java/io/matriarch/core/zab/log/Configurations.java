@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each change enters the ordered write queue before any write that follows it. A configuration is therefore durable before the ACK of
  * the proposal or NEWLEADER that carried it is sent. Even after a crash, a server that acknowledged a configuration never again accepts a
- * quorum of the old configuration alone (docs/adr/0007).
+ * quorum of the old configuration alone (docs/internals/adr/0007).
  */
 public final class Configurations {
     private final Membership membership;

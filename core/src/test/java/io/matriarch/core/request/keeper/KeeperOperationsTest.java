@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of docs/protocol/keeper.md that {@link KeeperEquivalenceTest} cannot derive from standard requests. */
+/** The rules of docs/internals/protocol/keeper.md that {@link KeeperEquivalenceTest} cannot derive from standard requests. */
 class KeeperOperationsTest {
     private static final ZnodeConfig KEEPER = ZnodeConfig.DEFAULT.withKeeper(true);
     private static final Request FLAGS = new Request.GetData(KeeperFlag.FLAGS_PATH, false);

@@ -1,7 +1,7 @@
 /**
  * Measures which clients and paths cause a server's load, for {@code matriarch ensemble top}.
  *
- * <p>Source: docs/monitoring.md. May use: wire.
+ * <p>Source: docs/guide/monitoring.md. May use: wire.
  */
 @NullMarked
 package io.matriarch.server.internal.load;

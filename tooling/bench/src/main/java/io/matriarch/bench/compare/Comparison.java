@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The results of all rounds, as a table and as JSON (docs/benchmarks.md). */
+/** The results of all rounds, as a table and as JSON (docs/internals/benchmarks.md). */
 final class Comparison {
     private static final String NOT_MEASURED = "not measured";
     private static final Table TABLE = new Table()

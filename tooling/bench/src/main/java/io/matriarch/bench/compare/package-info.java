@@ -1,5 +1,5 @@
 /**
- * {@code matriarch bench compare}: measures small differences between two builds (docs/benchmarks.md). {@code CompareRound} has the method,
+ * {@code matriarch bench compare}: measures small differences between two builds (docs/internals/benchmarks.md). {@code CompareRound} has the method,
  * and {@code Ratio} the statistics.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * {@code matriarch bench join}: measures how an empty server joins an ensemble with a large tree (docs/benchmarks.md).
+ * {@code matriarch bench join}: measures how an empty server joins an ensemble with a large tree (docs/internals/benchmarks.md).
  * <p>Uses the harness, and {@code wire} to generate a snapshot.
  */
 @NullMarked

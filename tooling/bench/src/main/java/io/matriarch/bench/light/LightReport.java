@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Formats the results of the light workload as tables and as JSON (docs/benchmarks.md). */
+/** Formats the results of the light workload as tables and as JSON (docs/internals/benchmarks.md). */
 final class LightReport {
     private final List<List<LightSubject>> groups;
     private final Map<Series, Map<Integer, Double>> valuesByRound = new HashMap<>();

@@ -1,5 +1,5 @@
 /**
- * {@code matriarch bench minority}: measures writes while members that the quorum does not need are slow (docs/benchmarks.md).
+ * {@code matriarch bench minority}: measures writes while members that the quorum does not need are slow (docs/internals/benchmarks.md).
  * <p>Uses the harness and {@code wire}. Start reading at {@code MinorityRun}.
  */
 @NullMarked

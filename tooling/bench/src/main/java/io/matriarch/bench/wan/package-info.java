@@ -1,6 +1,6 @@
 /**
  * {@code matriarch bench --rtt}: benchmarks Matriarch, ZooKeeper and etcd on an emulated network with emulated fsync latency
- * (docs/benchmarks.md). Start reading at {@link io.matriarch.bench.wan.WanBenchmark}.
+ * (docs/internals/benchmarks.md). Start reading at {@link io.matriarch.bench.wan.WanBenchmark}.
  * <p>Uses the harness and {@code bench.etcd}, and two C programs in the resources of this package.
  */
 @NullMarked

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the results of a run as a table and as JSON (docs/benchmarks.md). */
+/** Formats the results of a run as a table and as JSON (docs/internals/benchmarks.md). */
 final class WorkloadReport {
     private static final int SCHEMA = 1;
     private static final Table TABLE = new Table()

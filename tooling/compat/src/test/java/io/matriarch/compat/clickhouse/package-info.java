@@ -1,4 +1,4 @@
-/** Tests with ClickHouse's own ZooKeeper client, which npm's {@code chdb} embeds. docs/testing.md has the command. */
+/** Tests with ClickHouse's own ZooKeeper client, which npm's {@code chdb} embeds. docs/internals/testing.md has the command. */
 @NullMarked
 package io.matriarch.compat.clickhouse;
 

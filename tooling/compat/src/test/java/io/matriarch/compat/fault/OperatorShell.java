@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs shell commands as an operator would on the machine of one server, with the variables of docs/disaster-recovery.md. The test
+ * Runs shell commands as an operator would on the machine of one server, with the variables of docs/guide/disaster-recovery.md. The test
  * takes the place of systemd, and {@code sudo} does nothing.
  */
 final class OperatorShell {

@@ -37,7 +37,7 @@ enum Runbook {
 
     static String textOf(String page) throws IOException {
         return Files.readString(
-                Installation.home().orElseThrow().resolve("docs").resolve(page));
+                Installation.home().orElseThrow().resolve("docs/guide").resolve(page));
     }
 
     /** Executes all blocks in order, and returns their output. */

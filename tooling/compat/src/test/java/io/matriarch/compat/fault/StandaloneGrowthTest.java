@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Executes docs/standalone.md on three hosts that each run a standalone server with a znode of its own. */
+/** Executes docs/guide/standalone.md on three hosts that each run a standalone server with a znode of its own. */
 @Timeout(300)
 @VerifyTier
 class StandaloneGrowthTest {

@@ -48,7 +48,7 @@ public final class JudgedClients implements AutoCloseable {
 
     /**
      * The same among servers of which some are Apache's: one of those shows its own clients, while it leads, a state behind a sync that is
-     * older than what others were shown before (docs/compatibility.md).
+     * older than what others were shown before (docs/reference/compatibility.md).
      */
     static JudgedClients startAmong(
             Set<InetSocketAddress> apaches, String parent, int count, List<InetSocketAddress> servers, long seed)
