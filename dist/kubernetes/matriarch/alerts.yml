@@ -1,6 +1,11 @@
 # Alerts for Matriarch or ZooKeeper servers, their backups, and the services that use them. docs/guide/monitoring.md explains how to load them.
 # Servers belong to one ensemble if they agree in these labels, any of which may be absent:
 #   cluster, job, namespace, kubernetes_namespace, app_kubernetes_io_instance, ensemble
+# The rules recognize a server by its metrics, in any scrape job. A server that has never responded counts if its job is matriarch or has
+# zookeeper in its name, or if it has the label app_kubernetes_io_name="matriarch".
+# Prometheus cannot tell lost pods from a deliberate uninstallation. The Missing alerts for ensembles, elections and jobs therefore fire
+# in both cases, and end after an hour even if nothing returns. ZooKeeperBackupStale ends after a day. Silence them before you uninstall.
+# A Matriarch server in read-only mode counts as not serving. The rules do not detect that mode on a ZooKeeper server.
 # The alerts depend on the recording rules before them in their group.
 groups:
   - name: zookeeper
@@ -196,7 +201,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/reference/histories.md"
+          summary: "{{ $labels.instance }} has a member whose data belongs to another ensemble; see docs/reference/storage-faults.md"
 
       - alert: ZooKeeperDamagedFiles
         expr: matriarch_scrub_damaged_files > 0

@@ -122,7 +122,7 @@ class AlertLinesTest {
     /** Those of the table under the heading, in whatever page that is. */
     private static List<String> documented() throws IOException {
         List<String> patterns = new ArrayList<>();
-        try (Stream<Path> pages = Files.list(Path.of("../docs"))) {
+        try (Stream<Path> pages = Files.walk(Path.of("../docs"))) {
             for (Path page :
                     pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 boolean isInside = false;

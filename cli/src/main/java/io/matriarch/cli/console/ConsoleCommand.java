@@ -40,6 +40,18 @@ import picocli.CommandLine.Spec;
         footer = {
             "  matriarch console --servers zk1:2181,zk2:2181,zk3:2181",
             "  matriarch console --servers zk1:2181 --address 0.0.0.0 --password /run/secrets/console",
+            "%nAccess:",
+            "The password uses HTTP Basic authentication, with any user name. Anyone who can access the"
+                    + " console can read everything that its own identity can read: its --auth credentials,"
+                    + " certificate and SASL login. If that identity comes from the default context or"
+                    + " MATRIARCH_CONTEXT, the console generates a password and prints it. Sign in switches to your"
+                    + " own digest credentials. The password is kept in the browser tab, and in the console process"
+                    + " for one minute after its last use.",
+            "%nWrites and the reads of a signed-in user never have the console's identity. If the servers"
+                    + " require a certificate or a SASL login, pass a second file of client settings as"
+                    + " --user-configuration. It needs a certificate with another subject, or another user in its own"
+                    + " section of the same JAAS file (zookeeper.sasl.clientconfig). All users share that identity,"
+                    + " so no ACL should name it. ip entries match the console's address.",
         })
 public final class ConsoleCommand implements Callable<Integer> {
 

@@ -75,6 +75,65 @@ import picocli.CommandLine.Spec;
             "  matriarch elect --servers zk1:2181 --path /billing --health 'test -e /data/ready' -- ./billing",
             "  matriarch elect --servers zk1:2181 --path /jobs/report --cron '0 3 * * *' -- ./report",
             "  matriarch elect -- ./billing                  try it with an embedded server",
+            "%nEnvironment:",
+            "The command inherits the caller's arguments, environment, directory, umask, limits, signal"
+                    + " mask, ignored signals and standard streams. elect adds MATRIARCH_TERM,"
+                    + " MATRIARCH_FENCING_TOKEN and MATRIARCH_RUN, and prints its own messages to standard error."
+                    + " With --context, the command also gets MATRIARCH_CONTEXT.",
+            "%nJAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS belong to the command. From them,"
+                    + " elect takes only the -D properties of Matriarch, ZooKeeper, TLS, JAAS, Kerberos, the network"
+                    + " and the time zone, and no @file. Use JVMFLAGS for the JVM of elect. jps and jstat see this"
+                    + " process only with JVMFLAGS=-XX:+UsePerfData.",
+            "%nelect exits with 2 if the servers reject it before it has joined the election. Later it"
+                    + " keeps retrying. For the permissions that it needs, see sidecar --help.",
+            "%nSignals and stops:",
+            "A stop signals the main process first, so that it can drain its workers. Once it has exited,"
+                    + " each process without a parent gets SIGTERM. All others get SIGTERM shortly before the"
+                    + " SIGKILL. elect signals no process twice before that SIGKILL. On Linux, a pipeline stops from"
+                    + " left to right, so tee in 'service | tee log' outlives the service. If the producer in"
+                    + " 'producer | service' catches the signal and keeps running, use --kill-mode all. Also use it for a"
+                    + " wrapper that survives the signal and does not pass it on. Use --kill-mode main for a script"
+                    + " whose current command must finish undisturbed.",
+            "%nAfter SIGTERM, SIGINT, a closed terminal or a step-down request, the lease is still renewed"
+                    + " during --grace. Without a connection, a stopping elect waits 3 s for one. After a step-down,"
+                    + " elect stays a candidate, except with --once, --no-wait or --lost-exit-code. An instance that"
+                    + " waits ignores the forwarded signals.",
+            "%nThe shorter limit after a loss of leadership (see --grace) also applies if the loss occurs"
+                    + " during a stop, if the health check fails, and to processes that remain after the command"
+                    + " exits.",
+            "%nAs PID 1 of a container, the launcher stays as the init process. It forwards signals,"
+                    + " treats SIGQUIT as a stop, reaps orphans and outlives a killed JVM.",
+            "%nWith --http:",
+            "The JSON body has the fencing token and remainingMillis, which counts from the time at which"
+                    + " you sent the request. Poll again within half of that time, because a renewal can be late"
+                    + " while a server fails. Without a command, elect never cuts a reported lease short: a stop"
+                    + " waits until that lease has expired, and a killed instance is replaced after the session"
+                    + " timeout.",
+            "%nWith --cron:",
+            "The command also gets MATRIARCH_SCHEDULED_TIME. --retry-abandoned is at most 10, and does not"
+                    + " repeat a run that fails. A job takes no --data, --health, --http or --priority. A stop"
+                    + " between runs exits with 0. If no server is reachable then, a run that has ended since the"
+                    + " connection was lost counts as abandoned.",
+            "%nLimitations:",
+            "The JVM reserves SIGQUIT, and prints its threads to standard error. Use --stop-signal QUIT"
+                    + " and SIGTERM. Ctrl-C reaches the command twice: as SIGINT from the terminal, and as the stop"
+                    + " signal. A blocked standard error can delay a stop by 250 ms. Keep the session timeout at 2 s"
+                    + " or more, so that the limit after a loss of leadership covers this.",
+            "%nFile descriptors above 2 need Linux, where pipes and files are opened again for each run. A"
+                    + " write-only file is opened for appending. Sockets, named pipes, devices, and files that are"
+                    + " locked or partly read are not passed on; elect reports them.",
+            "%n--kill-mode auto cannot always tell a script's background command from its foreground"
+                    + " command, and then signals both.",
+            "%nA process that leaves its parent at once escapes a stop if it loses both MATRIARCH_RUN and"
+                    + " the mark in its limit for file locks (ulimit -x). su, runuser, sudo and a nested elect can"
+                    + " reset the limit, and a finite hard limit prevents it. Run daemons in the foreground, and"
+                    + " start elect as their user, or use setpriv.",
+            "%nSIGHUP kills elect while its JVM starts, before it has joined the election. The guard shell,"
+                    + " which kills the command if elect is killed, needs"
+                    + " /bin/sh, and /proc or ps. Without /usr/bin/setsid, a SIGKILL to the whole process group kills"
+                    + " the guard too. If elect gets SIGKILL, a running health command is left to finish. Under an"
+                    + " init process that exits with it, elect leaves no last will. After a SIGKILL, the next"
+                    + " instance then leads after the session timeout.",
         })
 public final class ElectCommand implements Callable<Integer> {
     private static final Set<Layout> FOR_ELECTIONS =

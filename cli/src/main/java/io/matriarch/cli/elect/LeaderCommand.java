@@ -47,6 +47,37 @@ import picocli.CommandLine.Spec;
             "  matriarch leader /billing",
             "  matriarch leader --servers zk1:2181 /billing --watch --json",
             "  matriarch leader --servers zk1:2181 /",
+            "%nOutput:",
+            "The next leader is the first waiting candidate with the highest priority. Times are in UTC."
+                    + " The leader records its start in the data of the election's znode. If your application uses"
+                    + " that data, or the leader may not write it, you see candidate since instead.",
+            "%nThe search covers at most 3,000 znodes. It says if it was incomplete, and names the paths"
+                    + " that you may not read. Locks and groups appear as elections. For a job, --json has the last"
+                    + " 50 runs. Times that the policy skips are not listed.",
+            "%nRequests:",
+            "A leader usually accepts a request within a second. A step-down or a run is never sent twice."
+                    + " The outcome in --json is done (exit status 0), refused or withdrawn (1), accepted (3),"
+                    + " unknown (4) or other_leader (5). Status 2 prints no JSON. The outcome is unknown if a reply"
+                    + " was lost, or if you may not withdraw the request.",
+            "%nstep-down refuses if there is no other candidate, or if the successor would yield to a"
+                    + " waiting candidate with a higher priority. A refresh that changes the schedule of a Spring job"
+                    + " ends the time of --for.",
+            "%nIf you resume a job while it has no instances, the times since its last instance stopped"
+                    + " count as missed runs. With missedRuns(ALL), the times that were due before the pause still"
+                    + " run after you resume. The other policies skip them.",
+            "%nPermissions:",
+            "A request is a child znode, so the ACL of the path decides who may send it. Pass credentials"
+                    + " with --auth. You need to read the path and its children, and to create and delete children."
+                    + " To move the leader of a job, you need these permissions on PATH/instances too. Restrict that"
+                    + " znode as well: ACLs are not inherited, and any client that may change its children can remove"
+                    + " the leader.",
+            "%nOther libraries:",
+            "Curator, kazoo, Mesos and older releases of Matriarch's library ignore requests, as do the"
+                    + " library's locks. If such a candidate leads, the command refuses at once and names it. Its"
+                    + " znode has no host name, but the console's Sessions view shows the address of its session. The"
+                    + " sidecar's /lock does obey a step-down, so its holder loses the lock.",
+            "%nAn older instance of a job ignores a pause when it becomes the leader. pause warns about"
+                    + " these instances. resume works with any leader.",
         })
 public final class LeaderCommand implements Callable<Integer> {
     /** How often --watch reads without a notification. This also refreshes a listing, which sets no watches. */

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A process and all its descendants, including those that outlive it. On Linux, this includes descendants that have daemonized, as long as
  * they keep the mark in their environment or their limits.
+ *
+ * <p>The ancestry is recorded at least every second.
  */
 final class ProcessTree {
     private static final Path PROCESSES = Path.of("/proc");

@@ -41,6 +41,17 @@ import picocli.CommandLine.Spec;
             "  matriarch sidecar --servers zk1:2181,zk2:2181",
             "  matriarch sidecar --servers zk1:2181 --listen /run/billing/sidecar.sock",
             "  curl -N 'http://127.0.0.1:2190/election?path=/billing'",
+            "%nPermissions:",
+            "New znodes get --acl, and existing znodes keep their ACLs. To restrict an election, create"
+                    + " its path first, and grant the sidecar or elect cdr on it. Without the DELETE permission, a"
+                    + " closed stream blocks its election until the sidecar stops; the sidecar logs that. Also grant"
+                    + " w, which lets matriarch leader show since when the leader leads. Requests from web pages are"
+                    + " rejected.",
+            "%nDiagnostics:",
+            "The sidecar logs each change of leader in the elections of its services, and the reason when"
+                    + " one of them stops leading or loses a lock. jps and jstat see this process only with"
+                    + " JVMFLAGS=-XX:+UsePerfData.",
+            "%nThe protocol is in docs/reference/http.md.",
         })
 public final class SidecarCommand implements Callable<Integer> {
     private static final long MIN_TIMEOUT_MILLIS = 1000;
