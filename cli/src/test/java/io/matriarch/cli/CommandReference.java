@@ -19,6 +19,10 @@ final class CommandReference {
     private static final Pattern EXIT_CODES = Pattern.compile("Exit (?:codes?|status):.*");
     private static final Pattern CODE = Pattern.compile("(?<![\\w-])(?:'([^']+)'|(--[a-z][a-z-]*))");
 
+    /** The page states these codes once, under "Exit codes". */
+    private static final String USUAL_EXIT_CODES =
+            "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.";
+
     private final List<CommandSpec> commands;
     private final Set<String> commonNames;
 
@@ -73,7 +77,9 @@ final class CommandReference {
             if (argument instanceof OptionSpec option && common.contains(item(option))) {
                 accepted.add("`" + option.longestName() + "`");
             } else {
-                own.append(item(argument));
+                // The common item for --servers has the syntax.
+                String text = item(argument).replace(" as HOST[:PORT], separated by commas", "");
+                own.append(wrap(text.strip(), "  "));
             }
         }
         if (!accepted.isEmpty()) {
@@ -89,6 +95,7 @@ final class CommandReference {
         return EXIT_CODES
                 .matcher(paragraph)
                 .results()
+                .filter(codes -> !markdown(codes.group()).equals(USUAL_EXIT_CODES))
                 .map(codes -> markdown(codes.group().replaceFirst(":", scope + ":")));
     }
 

@@ -19,7 +19,19 @@ class CommandReferenceTest {
     private static final String REGENERATE =
             "mvn test -pl cli -am -Dtest=CommandReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.rewrite=true";
     private static final Set<String> COMMON_OPTIONS = Set.of(
-            "--auth", "--client-configuration", "--config", "--context", "--json", "--plain", "--servers", "--timeout");
+            "--acl",
+            "--auth",
+            "--client-configuration",
+            "--config",
+            "--context",
+            "--dir",
+            "--json",
+            "--package",
+            "--plain",
+            "--servers",
+            "--ssh",
+            "--timeout",
+            "--wait");
 
     @Test
     void pageMatchesTheHelpTexts() throws IOException {

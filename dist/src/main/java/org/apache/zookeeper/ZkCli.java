@@ -22,7 +22,7 @@ import org.apache.zookeeper.util.ServiceUtils;
 
 /**
  * The startup and the input loop of ZooKeeper's shell. The build step {@code ZkCliHooks} makes {@link ZooKeeperMain} call these methods.
- * Parsing, commands and messages remain ZooKeeper's. docs/guide/shell.md lists the differences.
+ * Parsing, commands and messages remain ZooKeeper's. docs/reference/compatibility.md lists the differences.
  */
 final class ZkCli {
     private ZkCli() {}

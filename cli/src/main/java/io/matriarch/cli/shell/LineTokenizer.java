@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Splits a line into words by the rules under "Quoting" in docs/guide/shell.md. Quotation marks and backslashes are also common in data, so they
+ * Splits a line into words by the rules under "Quoting" in {@link ShellHelp}. Quotation marks and backslashes are also common in data, so they
  * are removed only where they serve as quoting.
  */
 final class LineTokenizer {

@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             "  matriarch shell --json ls / | jq -r .children[]    JSON output",
             "  matriarch shell < commands.txt                     run a script",
             "  matriarch shell help                               list all commands",
+            ShellHelp.RULES,
         })
 public final class ShellCommand implements Callable<Integer> {
     private static final int DEFAULT_WAIT_MILLIS = 10_000;

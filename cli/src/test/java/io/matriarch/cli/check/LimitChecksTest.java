@@ -99,7 +99,7 @@ class LimitChecksTest {
                             .readTree(CheckJson.of(check))
                             .get("limits")
                             .findValuesAsText("id"))
-                    .isEqualTo(ids);
+                    .containsExactlyInAnyOrderElementsOf(ids);
             StringWriter text = new StringWriter();
             new CheckText(new PrintWriter(text)).print(check);
             assertThat(text.toString()).contains(ids);

@@ -11,6 +11,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one account of a server's heap, from which every memory limit follows (ADR 14). <i>State</i> is the tree and the {@link Reservation}s
  * for clients; it is never evicted for other state. <i>Buffers</i> share all that the state leaves, so their limits change with the tree.
+ *
+ * <p>The tree gets less than its default share in a heap below 128 MB, or if watches and connections need the room. Their room stays
+ * reserved for up to two minutes after they are gone, so that clients can return, unless their sessions have ended. A multi counts by its
+ * net effect. The error is BadArguments because clients before 3.7 do not know QuotaExceeded. ZooKeeper servers report no limit, and count
+ * as large enough.
+ *
+ * <p>The reserve holds ephemeral znodes of up to about 4 KB, their empty parents, and small updates such as counters. One session gets only
+ * a part of it. The last part is for sessions that have taken almost nothing, under parents with fewer than 256 children.
+ *
+ * <p>When watches and identities do not fit, the session that has added most since room became scarce ends. If watches use more than the
+ * tree, the session with the most ends. A connection counts as 1.5 KB, or 12 KB with TLS. TLS also needs direct memory, so there is at most
+ * one TLS connection for each 48 KB of heap. Four-letter words, and addresses with at most four or a tenth of all connections, have a
+ * reserve. Applications that share an address are refused together.
+ *
+ * <p>A large read waits for output memory. After 0.8 s, another reader yields to it if that reader reads nothing for 1 s (3 s if its
+ * session would end), needs over two thirds of its session timeout, or holds eight times as much. Slow requests, large proposals, HTTP and
+ * {@code dump} each borrow unused output memory, and their peaks can overlap.
+ *
+ * <p>When unstored transactions and the old data of its snapshot fill the replication buffer, a server takes no more transactions until its
+ * disk has advanced. If the old data alone fills it, the snapshot is abandoned with a warning. A snapshot for another server starts again.
+ * A server that releases its tree to receive another serves no clients meanwhile. An online restore is rejected if the distinct ACLs of the
+ * backup need more than three quarters of the buffers.
+ *
+ * <p>A server that the launcher has started compares this account with the live heap. If two full collections in a row find more, it warns
+ * and lowers its limits by {@code matriarch_heap_correction_bytes} until the difference is gone. The warning can also appear while a server
+ * reloads a large tree.
  */
 public final class HeapLedger {
     /** A kind of buffer. The parts add up to one. */

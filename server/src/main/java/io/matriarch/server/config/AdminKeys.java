@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of the admin port and the console. As in ZooKeeper, an invalid value does not prevent startup, because clients do not need
- * this port. It causes a warning that states the fallback.
+ * this port. It causes a warning that states the fallback. A mistake in a protective setting is an error if it would leave the server
+ * unprotected.
  *
  * @hidden
  */

@@ -56,7 +56,16 @@ class ConfigurationPageTest {
         String suffix = key.source() == Key.Source.MEMBERSHIP ? "N" : "*";
         String name = (key.source() == Key.Source.JVM_OPTION ? "-D" : "") + key + (key.isPrefix() ? suffix : "");
         String description = key.description.replace("|", "\\|") + range(key) + source(key);
+        if (repeatsClientTlsKey(key)) {
+            return "| `" + name + "` | " + defaultOf(key) + " | |\n";
+        }
         return "| `" + name + "` | " + defaultOf(key) + " | " + description + " |\n";
+    }
+
+    private static boolean repeatsClientTlsKey(Key<?> key) {
+        return ConfigKeys.all().stream()
+                .filter(other -> ("ssl.quorum." + other).replace(".ssl.", ".").equals(key.toString()))
+                .anyMatch(other -> other.description.equals(key.description));
     }
 
     private static String defaultOf(Key<?> key) {

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A connection's first request waits in the {@link FairQueue} until the <i>pool</i> has room. One small, one medium and one large
  * request may also use an <i>overdraft</i>, so that every size makes progress. A connection may pipeline more only while it holds less than
  * is free. A request that arrives slowly moves to memory that output does not use.
+ *
+ * <p>A sender is stalled after 0.4 s without a further sixteenth of its request, which is recognized only after admission. With a full
+ * tree, a request above 160 KB can therefore wait 0.1 to 0.4 s for each stalled one before it.
  */
 public final class RequestAdmission {
     /** A first request with this heap use never waits. It covers pings, handshakes, most reads, and the writes of locks and elections. */
