@@ -40,6 +40,12 @@ import picocli.CommandLine.Spec;
             "  matriarch status",
             "  matriarch status --servers zk1:2181,zk2:2181,zk3:2181",
             "  matriarch ensemble status --config conf/zoo.cfg --json",
+            "%nIf the server lines have no client port, list all members that share a host or use"
+                    + " different client ports in --servers. ZooKeeper servers report the membership only while they"
+                    + " have a leader. A listed server that was removed, or is not yet added, has the role"
+                    + " non-member. A version that is a plain number is a ZooKeeper release.",
+            "%nOverload counts are not warnings: they do not change the exit code or block a rolling"
+                    + " restart. Their lines about clients appear only if 4lw.commands.whitelist includes busy.",
         })
 public final class StatusCommand implements Callable<Integer> {
     @Spec

@@ -53,6 +53,21 @@ import picocli.CommandLine.Spec;
             "  matriarch explain --servers zk1:2181,zk2:2181 --last 5 --json",
             "  matriarch explain --data-dir /var/lib/zookeeper --svg election.svg",
             "  matriarch explain --session 0x100a3c5e2f40001 --servers zk1:2181",
+            "%nA vote is shown as (epoch, zxid, server id). The time at which a killed leader died is"
+                    + " unknown, so an outage has two durations: one from its detection, and an upper bound from the"
+                    + " last contact.",
+            "%nThe phase 'noticing' lasts from that contact until the first server starts an election. It"
+                    + " is called 'starting' if there was no leader. 'gathering' ends when a quorum is looking,"
+                    + " 'voting' when a server decides to lead, 'discovery' when a quorum has accepted the epoch,"
+                    + " 'synchronization' when a quorum has the leader's history on disk, and 'first write' when a"
+                    + " client's write is committed.",
+            "%nSessions are read from the transaction log, so purging removes old ones. The admin ports"
+                    + " hide what you may not read. The client is recorded only for sessions that wrote. Each server"
+                    + " remembers its last 3,000 disconnects and expiries until it restarts; search its log for"
+                    + " older ones.",
+            "%nA leadership is an ephemeral sequential znode that is first among its siblings. A fixed"
+                    + " name, such as Kafka's /controller, is listed only as a znode. In JSON, a session's state is"
+                    + " alive, closed, expired, absent or unknown.",
         })
 public final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_ELECTIONS = 10_000;

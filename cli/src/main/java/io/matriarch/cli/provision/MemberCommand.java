@@ -10,6 +10,22 @@ import picocli.CommandLine.Parameters;
         name = "member",
         mixinStandardHelpOptions = true,
         description = "Add, remove or replace a server of a running ensemble.",
+        footer = {
+            "%nWithout the directory of init, the servers need reconfigEnabled=true. Pass the superuser's"
+                    + " context, and use server lines and IDs instead of hosts. The command waits until you have"
+                    + " started the new server:",
+            "  matriarch member replace --context prod 2 'server.4=zk4:2888:3888;2181'",
+            "%nIf the servers share a host and their lines have no client port, also list all client"
+                    + " addresses in --servers.",
+            "%nWith groups or weights, use the shell's reconfig instead. It works with any mix of"
+                    + " Matriarch and ZooKeeper servers. Start a new server with a zoo.cfg that lists itself and"
+                    + " some members, and add it once it is following; with membersOnly, only 'member add' can add"
+                    + " it. A removed server keeps following until you stop it. A reconfig fails with"
+                    + " NewConfigNoQuorum while too few of the new members are up to date.",
+            "%nA joining server can be restarted. If all servers stop during a change, restart them,"
+                    + " including the joining ones. They complete the change if the new leader had it on disk;"
+                    + " /zookeeper/config shows the result.",
+        },
         commandListHeading = "%nCommands:%n",
         subcommands = {MemberCommand.Add.class, MemberCommand.Remove.class, MemberCommand.Replace.class})
 public final class MemberCommand extends ProvisionCommand.Group {

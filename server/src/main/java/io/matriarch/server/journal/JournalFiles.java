@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * incomplete is kept, and the next entry starts on a new line.
  *
  * <p>Not thread-safe. The files are never fsynced, because no guarantee depends on them.
+ *
+ * <p>Each line is one JSON object. The journal has votes, epochs and zxids, but nothing about clients or their data.
  */
 final class JournalFiles {
     /** The directory's name in dataDir. Compat: ZooKeeper reads only {@code version-2}, {@code myid} and a few other names there. */

@@ -12,6 +12,8 @@ import java.net.InetSocketAddress;
 /**
  * Probes whether a host is up (ZAB-R29). The kernel accepts connections even while the server process gets no CPU time. A probe is a
  * connection that is closed without sending data. Core thread only.
+ *
+ * <p>A proxy or load balancer between the servers accepts a probe on behalf of the host, so the extended timeout then applies in full.
  */
 final class HostProbes {
     /** A later result would be too late to be useful. */

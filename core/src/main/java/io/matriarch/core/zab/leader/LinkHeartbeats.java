@@ -13,6 +13,8 @@ import java.util.Deque;
  * <p>Each heartbeat carries the timeout after which the learner may leave. The learner measures it from the heartbeat's arrival. The leader
  * measures three quarters of it from the time of sending. The leader's timer therefore expires first, provided that the clock rates differ
  * by less than 25%.
+ *
+ * <p>The timeout is half of the configured minimum plus four times the peak latency, within the configured limits.
  */
 public final class LinkHeartbeats {
     private static final long NANOS_PER_MILLI = 1_000_000;

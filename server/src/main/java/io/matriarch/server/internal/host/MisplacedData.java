@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds snapshots and transaction logs that are near a configured directory, but not in its {@code version-2}. Deviation: ZooKeeper starts
  * without such files, usually with an empty database. Files are ignored if {@code version-2} has files of the same kind.
+ *
+ * <p>Files in the directory itself or in {@code version-2/version-2} prevent the start. Files in the {@code version-2} of the parent or
+ * of a subdirectory cause only a warning, because they may be a backup. {@code server --check} runs the same check.
  */
 public final class MisplacedData {
     private static final String VERSIONED = "version-2";
