@@ -9,6 +9,9 @@ import java.time.Duration;
  *
  * <p>The first party that sees all others creates a marker znode, so that a slow party does not miss the moment if a fast one leaves. One
  * {@code Barrier} object represents one party. It is not thread-safe, and may be reused after {@code leave}.
+ *
+ * <p>A party that loses its znode counts as dead until it has rejoined. After an outage that outlasts the session timeout, a restore or a
+ * deletion, the parties rejoin and wait. A {@code leave} that is in progress can return before the others have rejoined.
  */
 public final class Barrier implements AutoCloseable {
     private final BarrierParty party;

@@ -146,6 +146,9 @@ public final class CandidacyBuilder {
      * Sets the listener, which receives all events one at a time. It may block, which delays later events. An exception goes to the
      * thread's uncaught exception handler and is reported as {@link CandidacyEvent.Warning}. If the listener throws on {@link
      * CandidacyEvent.Leading}, the candidate resigns.
+     *
+     * <p>After such a resignation, it rejoins in 5 seconds. An Error is treated like an exception. No callback can delay the end of a
+     * lease, the interrupt of a task, or {@code overrun}.
      */
     public CandidacyBuilder listener(Consumer<CandidacyEvent> listener) {
         options.listener(listener);
@@ -159,6 +162,8 @@ public final class CandidacyBuilder {
      *
      * <p>The candidate keeps its znode until {@code work} has returned. A task that ignores the interrupt therefore blocks the election
      * for as long as the session lives. That is logged, and {@link #overrun} is called.
+     *
+     * <p>A candidate that has resigned rejoins after 1 second if the task returned, and after 5 seconds if it threw.
      */
     public CandidacyBuilder whileLeading(Task work) {
         options.whileLeading(work);

@@ -45,6 +45,54 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Every method that takes a path throws IllegalArgumentException if it is invalid. Only {@link #watchTree} accepts the root.
+ *
+ * <h2>Server failures</h2>
+ *
+ * <p>Leaderships, locks and running jobs continue while a minority of the servers is killed, frozen or cut off. The session moves to
+ * another server before the lease ends, and the listener sees only {@code Warning}, {@code Disconnected} and {@code Connected}. With
+ * Matriarch servers, this includes the ensemble's leader. The servers must replace it within about 3 s at the default session timeout.
+ * ZooKeeper servers need longer for a silent leader, and so can servers that are short of CPU.
+ *
+ * <p>List all servers in the connect string, or use a DNS name that resolves to all of them. Behind a single virtual IP address, the lease
+ * lasts for about three attempts, and the load balancer must choose a healthy server in one of them. The library finds a working server
+ * with temporary sessions, which count toward {@code maxClientCnxns}.
+ *
+ * <h2>Outages</h2>
+ *
+ * <p>Within one session timeout after a fault has ended, every election and recipe works again or reports why it cannot. A failure in one
+ * recipe does not affect the others.
+ *
+ * <ul>
+ *   <li>After one session timeout without a connection, the library gives up its session and opens a new one. Restarted servers still hold
+ *       the former session, so the library deletes its znodes before it rejoins. A leader's znode is deleted only after its task has
+ *       returned.
+ *   <li>From half a session timeout on, a temporary session also tries to connect, to find out whether the servers are back without their
+ *       data.
+ *   <li>The znodes of a process that died during an outage stay for one session timeout after the servers are back.
+ *   <li>A waiting recipe checks its state every 30 seconds, so a lost watch only delays it. A waiting candidate sends one request per
+ *       check, which is 33 requests a second for 1,000 candidates. A tree cache checks 16 znodes each time, and a group watch the content
+ *       of one member.
+ * </ul>
+ *
+ * <h2>Errors</h2>
+ *
+ * <ul>
+ *   <li>If no server is reachable for 3 seconds, a warning gives the cause for each address, and repeats at growing intervals. If TLS
+ *       fails, a warning reports within seconds which side rejected what.
+ *   <li>A missing permission, rejected credentials or a missing chroot cause a warning at once, and a retry every second. Blocking calls
+ *       throw IllegalStateException with the reason instead.
+ *   <li>A blocking call that times out or is interrupted leaves no lock, claim or watch behind. It returns at once, and releases its claims
+ *       in the background.
+ *   <li>If a reply is lost or is an error, groups, followers and barriers keep their last state. No member is reported as gone.
+ *   <li>Recipes, and candidacies without a listener, report warnings to {@link Builder#onWarning}.
+ *   <li>Calls after {@link #close} throw IllegalStateException.
+ * </ul>
+ *
+ * <p>ZooKeeper's client drops its connection when a reply exceeds {@code jute.maxbuffer}. The library therefore tries a list of more than
+ * about 4,000 children on a temporary session first. If the list is too large, the recipe reports the path and the limit, and recovers when
+ * the list has shrunk. The session and its other recipes continue. A list that has grown abruptly, or has names of more than 256 bytes, is
+ * detected only after one or two reconnects. The content of a znode is not checked in this way, so give clients at least the
+ * {@code jute.maxbuffer} of the servers.
  */
 public final class ElectionSession implements AutoCloseable {
     private final ManagedSession session;
@@ -355,6 +403,23 @@ public final class ElectionSession implements AutoCloseable {
          * the session when this process dies, so that the next candidate leads at once. Has no effect if {@code matriarch.witness} or
          * {@code MATRIARCH_WITNESS} is {@code none}. In a container that stops with the JVM, the shell is unreliable, and the session
          * reports that there is no last will; see docs/guide/last-will.md.
+         *
+         * <p>A session prefers the service. With {@code ownWitness()}, it falls back to the shell if the service cannot be reached or
+         * rejects the will, for example because a killed service left its socket file behind. It then retries the service at intervals of 1
+         * to 30 seconds, and stops the shell once the service has accepted the will.
+         *
+         * <p>If {@code setpriv} (util-linux 2.33 or later) is installed, the shell of {@code ownWitness()} detects the death within a
+         * millisecond. Otherwise, and for all other witnesses, detection waits until the kernel has freed the process's memory, which takes
+         * about 10 ms per 100 MB.
+         *
+         * <p>With TLS or credentials, the shell starts a small JVM after the process has died. That JVM closes the session with the
+         * process's own certificate, passwords or JAAS file, so failover waits for that JVM to start. It needs the library on the JVM's
+         * class path. An application in a Spring Boot jar or on the module path needs the service instead.
+         *
+         * <p>The container is assumed to stop with the JVM if its PID 1 is the JVM, a shell script that ends with the JVM, or tini,
+         * dumb-init or catatonit running one of those. The session then warns once. The shell still runs, and with {@code setpriv} it often
+         * closes the session before it is killed. A script with a {@code sleep} or a loop after the JVM's command is assumed to outlive the
+         * JVM, as is any other ancestor.
          */
         public Builder ownWitness() {
             witness.wantOwn();
@@ -367,7 +432,12 @@ public final class ElectionSession implements AutoCloseable {
             return this;
         }
 
-        /** Notifies the listener, on its own thread, each time the session gains or loses its last will. */
+        /**
+         * Notifies the listener, on its own thread, each time the session gains or loses its last will.
+         *
+         * <p>An exception goes to the thread's uncaught exception handler. If the listener blocks, later notifications wait. The listener
+         * is interrupted one session timeout after the session is closed.
+         */
         public Builder onLastWillChange(Consumer<Boolean> listener) {
             witness.onChange(Objects.requireNonNull(listener, "listener"));
             return this;
@@ -398,6 +468,14 @@ public final class ElectionSession implements AutoCloseable {
          * Enable it if nothing checks the tokens. By default, elections, jobs and shares stay out, calls that acquire a lock or take an
          * item throw IllegalStateException, and {@link ElectionSession#problems()} reports {@link Problem.Cause#DATA_LOST}. That lasts
          * until the servers' data is restored or this process is restarted.
+         *
+         * <p>Fencing tokens are zxids, and servers without their data start again at zero. Systems that check tokens would reject every new
+         * leader. The library detects this when a new session sees a lower zxid than an earlier one did. That also happens if the connect
+         * string now leads to another ensemble, or if a ZooKeeper server is restored from an old snapshot. A session knows only the zxids
+         * of its own replies, so a process that has just started notices nothing, and may lead before the lease of a former leader has
+         * ended.
+         *
+         * <p>After a restore, instances rejoin on the first connection that finds a higher zxid.
          */
         public Builder rejoinAfterDataLoss(boolean value) {
             mayRejoin = value;

@@ -13,6 +13,21 @@ import org.apache.zookeeper.Op;
  *
  * <p>A lease cannot recall requests that were already sent, or stop a thread that has passed {@link #isCurrent()}. For work that must not
  * be done twice, send the {@linkplain #fencingToken() fencing token} with it, or add {@link #guard()} to the transaction.
+ *
+ * <h2>Timing</h2>
+ *
+ * <p>T is the session timeout that the servers granted. Times count from when the last confirmation was *sent*. If the servers grant less
+ * than was requested, the session reports a warning.
+ *
+ * <ul>
+ *   <li>Every T/8, the leader confirms its leadership with a committed write. All leases of a session share that write.
+ *   <li>From T/4, without a reply to the next confirmation, the session moves to a server that works.
+ *   <li>At T/2 without a confirmation, the leadership ends.
+ *   <li>By 3T/4 the work must have stopped. After that, {@link CandidacyBuilder#overrun} is called, and another candidate may lead.
+ * </ul>
+ *
+ * <p>An operator bypasses the lease by deleting a leader's znode, closing its session, or skipping the wait after a restore. Only the
+ * fencing token and the guard protect against that.
  */
 public interface Leadership {
     /** Returns the path of the candidate's znode. */

@@ -5,6 +5,10 @@ import java.util.Objects;
 /**
  * A reason why an election or a recipe cannot work at the moment; see {@link ElectionSession#problems()}.
  *
+ * <p>{@code UNREACHABLE} starts after 3 seconds, or half of a shorter session timeout, and ends with the next connection. {@code DENIED}
+ * and {@code FAILING} end when a retry succeeds, {@code DATA_LOST} when the data is restored, and {@code OVERRUN} when the work returns. A
+ * blocking call, such as {@code acquire()}, reports a rejected request to its caller instead.
+ *
  * @param cause the kind of problem, for metrics and health checks
  * @param message the operation, the path and the reason, as in the corresponding warning
  */

@@ -8,6 +8,8 @@ import io.matriarch.candidate.internal.session.Session;
  *
  * <p>A thread that holds the write lock gets the read lock at once, on the same session. The two then share one znode and one fencing
  * token, and other readers wait until both are closed. A reader must close its lock before it acquires the write lock, or it waits for itself.
+ *
+ * <p>Readers that find no writer ahead acquire up to 256 at a time.
  */
 public final class ReadWriteLock {
     private final DistributedLock readLock;

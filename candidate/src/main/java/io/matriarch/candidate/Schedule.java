@@ -35,6 +35,12 @@ public interface Schedule {
      * clock: skipped times are not due, and repeated times are due twice. Otherwise, skipped times are due once, at the moment of the
      * change, and repeated times are due only the first time.
      *
+     * <p>A change of more than three hours counts as a correction, and all expressions follow the new time.
+     *
+     * <p>Differences from cron(8): {@code 5/10} is accepted and means {@code 5-59/10}. Several skipped times result in one run.
+     * {@code @reboot}, cronie's random values ({@code ~}) and expressions that are never due, such as {@code 0 0 31 2 *}, throw
+     * IllegalArgumentException.
+     *
      * @throws IllegalArgumentException if the expression is invalid or never due
      */
     static Schedule cron(String expression, ZoneId zone) {

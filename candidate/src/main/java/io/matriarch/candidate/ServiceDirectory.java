@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 /**
  * A service registry. Each instance has an ephemeral znode {@code NAME/ID} under one path, which is recreated after a session expiry. The
  * znodes and their JSON are compatible with Curator's x-discovery. Thread-safe.
+ *
+ * <p>A port of 0 means that the instance has no such port. A znode that does not contain a valid instance is skipped and reported to
+ * {@code onWarning}. Znodes below an instance are ignored.
  */
 public final class ServiceDirectory {
     private final ServiceRegistry registry;

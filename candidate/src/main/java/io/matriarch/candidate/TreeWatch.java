@@ -13,6 +13,10 @@ import org.apache.zookeeper.data.Stat;
  *
  * <p>A znode that this client may not read is left out together with its descendants; see {@link #unreadable()}. The public methods are
  * thread-safe, and all other state belongs to the session's thread.
+ *
+ * <p>A parent is reported before its children, and removed after them. The differences after a reconnect are followed by {@code Complete}.
+ * The cache has at most 32 reads in flight, so that lease renewals on the same session do not wait for it. It pauses while 10,000 events
+ * are waiting for the listener.
  */
 public final class TreeWatch implements AutoCloseable, SessionCallbacks {
     private final TreeCache cache;

@@ -13,6 +13,13 @@ import java.util.concurrent.CompletableFuture;
  * <p>The library calls these methods, and the supplier of a witness, on background threads. A call that takes longer than 10 seconds is
  * interrupted. After a call has thrown or timed out, the library closes the witness, reports that there is no last will, and later requests
  * a new witness from the supplier. {@link #close} may be called while a call that has timed out is still running.
+ *
+ * <p>A null result counts as a failure. Retries start only after a call that has timed out has returned. An exception from {@link #close}
+ * goes to the thread's uncaught exception handler. None of these failures affects elections or other recipes. Until another witness has
+ * accepted the will, the session timeout applies.
+ *
+ * <p>A child process that inherited the pipe also keeps it open. A process that replaces itself with another program ({@code exec}) is
+ * recognized as alive. A process that is restored from a checkpoint, or a paused virtual machine, relies on its lease.
  */
 public interface Witness extends AutoCloseable {
     /**

@@ -31,6 +31,107 @@ import org.springframework.util.ClassUtils;
 /**
  * Configures {@link LeaderOnly} and {@link ScheduledOnce}. If {@code matriarch.candidate.servers} is set, it also provides an
  * {@link ElectionSession} and a {@link Candidacy}, and publishes each {@link io.matriarch.candidate.CandidacyEvent} in the context.
+ *
+ * <h2>Events</h2>
+ *
+ * <p>Named elections and jobs publish no events. Listeners run in order on one thread of the library, so a listener that blocks delays
+ * later events. The znode is deleted only after all listeners have returned from {@code SteppedDown}; an {@code @Async} listener is not
+ * waited for. If a listener throws, the other listeners still receive the event. If it throws on {@code Leading}, the instance also
+ * resigns, and rejoins after five seconds.
+ *
+ * <h2>Startup and shutdown</h2>
+ *
+ * <p>The instance joins its elections and starts its jobs on {@code ApplicationReadyEvent}, after all beans and runners. A slow startup
+ * therefore never holds leadership. Unreachable servers do not delay startup. There are three exceptions:
+ *
+ * <ul>
+ *   <li>If an {@code ApplicationRunner} or {@code CommandLineRunner} depends on the {@code Candidacy} bean, the instance joins before the
+ *       runners start.
+ *   <li>A context that {@code SpringApplication} did not start joins at the end of its refresh.
+ *   <li>With {@code join-early=true}, the instance joins the application's election when the {@code Candidacy} bean is created. Set it if a
+ *       bean waits for leadership during its initialization, or if a runner never returns; a warning after 30 seconds points this out.
+ *       Events are held back until all beans exist.
+ * </ul>
+ *
+ * <p>At shutdown, the instance leaves before any other bean stops:
+ *
+ * <ol>
+ *   <li>New {@code @LeaderOnly} calls are skipped, and listener containers finish the messages in flight and stop. Until the earlier calls
+ *       have returned, direct calls on any thread still run, because they may be a part of that work. Then running calls are interrupted,
+ *       and {@code SteppedDown} is published.
+ *   <li>Running jobs may finish. They are interrupted after {@code shutdown-timeout}.
+ *   <li>Shutdown continues when all of them have returned, or after {@code shutdown-timeout}. A method that is still running keeps the
+ *       session open until it returns or the process exits.
+ * </ol>
+ *
+ * <p>{@code stop()} on the context also leaves the elections, and {@code start()} rejoins them.
+ *
+ * <h2>Moving leadership</h2>
+ *
+ * <p>When an operator asks the leader to step down, it leaves that election as in step 1 of a shutdown. The successor leads when the
+ * running calls have returned. The instance then rejoins the election.
+ *
+ * <p>With {@code step-down-when=broken,refusing-traffic}, an instance leaves its elections and jobs when it reports
+ * {@code LivenessState.BROKEN} or {@code ReadinessState.REFUSING_TRAFFIC}. Such a state may be brief, so running calls get
+ * {@code shutdown-timeout} to finish before they are interrupted. The instance rejoins when it recovers, and work that is still running
+ * then continues. If all instances are in such a state, none leads. {@code REFUSING_TRAFFIC} counts only after the application has first
+ * been ready.
+ *
+ * <p>The waiting instance with the highest {@code priority} leads next; it does not displace a leader. If you replace {@code candidacy},
+ * configure {@code drain}, {@code healthy} and {@code priority} on its builder instead.
+ *
+ * <h2>Replacing beans</h2>
+ *
+ * <p>To replace {@code electionSession}, define a bean of its type. {@code servers} must still be set, but the connection properties are
+ * unused. To replace {@code candidacy}, define a {@code Candidacy} bean that is named {@code candidacy} or has the path of the
+ * application's election.
+ *
+ * <p>A {@code Candidacy} bean with another name and path is an additional election and does not affect {@code @LeaderOnly}. Injection by
+ * type prefers your bean; use {@code @Qualifier("candidacy")} for the starter's.
+ *
+ * <p>If you replace {@code candidacy}, you control when it joins and leaves, and its events go to the listener that you give it.
+ * {@code @LeaderOnly} methods run where it leads. To keep them from overlapping during a handover, its leader also holds a second election
+ * at {@code PATH-guard}.
+ *
+ * <h2>Spring Cloud Zookeeper</h2>
+ *
+ * <p>Without {@code path}, the election is at {@code /services/NAME}, where {@code NAME} is {@code spring.application.name}, or
+ * {@code application} if that is not set. Spring Cloud Zookeeper registers the application's instances there too. Its lookups parse every
+ * child as a registration, so they throw in all services if a candidate is among them.
+ *
+ * <ul>
+ *   <li>The application does not start if its election, a named election or a job is at or below the path where Spring Cloud would register
+ *       it, on the same servers. The check considers the discovery root, chroots and Curator's namespace. It also applies to an explicit
+ *       {@code path}.
+ *   <li>If the path is below {@code /services}, the starter reads a sample of that tree once, in a short session of its own. It logs a
+ *       warning if it finds a registration, because discovery clients list the election as a service.
+ * </ul>
+ *
+ * <p>Neither check runs if you replace the {@code ElectionSession} bean.
+ *
+ * <p>To move a running fleet, stop all instances and start them with {@code path: /elections/NAME}. Instances with different paths have
+ * separate leaders. Jobs move with the path and start without their history, so choose a time when none is due. If no service looks the
+ * application up, {@code spring.cloud.zookeeper.discovery.register=false} also lets it start with the old path.
+ *
+ * <h2>Health and logging</h2>
+ *
+ * <p>With the actuator, the {@code candidate} health indicator is {@code UP} while the session is connected and has no problems, whether or
+ * not the instance leads. Otherwise it is {@code DOWN}. It is not part of the liveness and readiness groups. Set
+ * {@code management.health.candidate.enabled=false} to disable it.
+ *
+ * <p>Its details are {@code leads}, {@code fencingToken}, {@code fencingTokenText} and {@code elections}. {@code fencingTokenText} is the
+ * token as a string, for JSON parsers that round 64-bit numbers. While work cannot proceed, {@code problems} lists a {@code cause}, in
+ * lower case, and a {@code message} for each reason.
+ *
+ * <p>The starter reports an outage and its cause itself, and sets the logger {@code org.apache.zookeeper} to {@code ERROR}. It keeps any
+ * level that you set for that logger, its packages or its classes, and changes nothing unless the root level is {@code INFO} or
+ * {@code WARN}.
+ *
+ * <h2>Tests</h2>
+ *
+ * <p>{@code unguarded=true} runs every annotated method on every instance, with the fencing token 0. Jobs follow their schedules locally.
+ * An empty {@code servers} keeps the test from connecting; the {@code ElectionSession} and {@code Candidacy} beans then do not exist, and
+ * no events are published. Test slices such as {@code @WebMvcTest} do not load the starter, so the annotations have no effect there.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)

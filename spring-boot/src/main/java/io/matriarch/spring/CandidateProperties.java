@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The basic {@code matriarch.candidate.*} properties. All properties are listed in docs/guide/spring-boot.md.
+ * The basic {@code matriarch.candidate.*} properties. All properties are listed in docs/reference/libraries.md.
  *
  * @param servers the connect string, {@code host:port,host:port}
  * @param path the path of the application's election; by default {@code /services/} followed by {@code spring.application.name}

@@ -161,7 +161,7 @@ class PropertiesTest extends ApplicationFixture {
                 .containsExactlyInAnyOrderElementsOf(bound.stream()
                         .map(name -> "matriarch.candidate." + name)
                         .toList());
-        String manual = Files.readString(Path.of("../docs/guide/spring-boot.md"));
+        String manual = Files.readString(Path.of("../docs/reference/libraries.md"));
         assertThat(bound)
                 .filteredOn(name -> !manual.contains("`" + name + "`"))
                 .as("undocumented")

@@ -6,7 +6,13 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 
-/** An in-process ensemble that replaces {@code org.apache.curator.test.TestingCluster}. Not thread-safe. */
+/**
+ * An in-process ensemble that replaces {@code org.apache.curator.test.TestingCluster}. Not thread-safe.
+ *
+ * <p>Instead of Curator's {@code findConnectionInstance}, look for the instance whose {@code server().clientLink().connections()} is not 0.
+ * Instead of {@code KillSession.kill}, call {@link TestEnsemble#expire} on {@link #ensemble}. {@link InstanceSpec} has no public
+ * constructor.
+ */
 public final class TestingCluster implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

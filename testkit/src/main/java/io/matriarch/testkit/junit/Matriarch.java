@@ -26,6 +26,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>On a class, the annotation creates one ensemble that all tests share, unless {@link #isFresh} is set. Injected faults are cleared
  * after each test, but znodes are kept. On a method, it creates an ensemble for that test alone. If a test fails, the servers' transcript
  * is printed to standard error.
+ *
+ * <p>Tests and {@code @BeforeEach} and {@code @AfterEach} methods can take a {@code TestEnsemble} parameter, or a {@code TestServer} if
+ * there is one server. With a shared ensemble, so can constructors and {@code @BeforeAll} methods.
  */
 @Documented
 @Inherited

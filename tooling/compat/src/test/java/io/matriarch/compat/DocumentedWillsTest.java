@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The lines of docs/guide/last-will.md with which programs in other languages leave a last will, as they stand there: when such a program is
- * killed, its ephemeral znode is gone long before its session would end.
+ * The lines of docs/reference/libraries.md with which programs in other languages leave a last will, as they stand there: when such
+ * a program is killed, its ephemeral znode is gone long before its session would end.
  */
 @Timeout(120)
 @VerifyTier
@@ -69,10 +69,10 @@ class DocumentedWillsTest {
 
     /** The example in this language, with the addresses of this test. */
     private String example(String language) throws IOException {
-        String page = Files.readString(Path.of("../../docs/guide/last-will.md"));
+        String page = Files.readString(Path.of("../../docs/reference/libraries.md"));
         String start = "```" + language + "\n";
         int from = page.indexOf(start, page.indexOf("Any program can leave a will"));
-        assertThat(from).as(language + " in docs/guide/last-will.md").isPositive();
+        assertThat(from).as(language + " in docs/reference/libraries.md").isPositive();
         return page.substring(from + start.length(), page.indexOf("```", from + start.length()));
     }
 

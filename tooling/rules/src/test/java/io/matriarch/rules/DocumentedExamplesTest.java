@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the code in the manual. A block with a snippet marker must equal its region in the examples; see examples/README.md. Other Java
- * blocks of some pages, and those in the candidate library's Javadoc, must compile.
+ * blocks of the README and the guide, and those in the candidate library's Javadoc, must compile.
  */
 @VerifyTier
 class DocumentedExamplesTest {
@@ -34,6 +34,7 @@ class DocumentedExamplesTest {
     private static final Pattern INDENTED = Pattern.compile("(?m)(^ {4}.*\\n(?:^(?: {4}.*)?\\n)*)");
 
     private static final Pattern FENCED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern ANY_FENCED = Pattern.compile("```.*?```", Pattern.DOTALL);
     private static final Pattern JAVADOC = Pattern.compile("<pre>\\{@code\\n(.*?)}</pre>", Pattern.DOTALL);
 
     /** What an example speaks of besides the library. */
@@ -43,6 +44,7 @@ class DocumentedExamplesTest {
             import io.matriarch.server.MatriarchServer;
             import io.matriarch.server.config.ServerConfig;
             import io.matriarch.testkit.TestEnsemble;
+            import java.nio.charset.StandardCharsets;
             import java.nio.file.Files;
             import java.nio.file.Path;
             import java.time.Duration;
@@ -51,10 +53,12 @@ class DocumentedExamplesTest {
             import java.util.Optional;
             import java.util.concurrent.Executor;
             import org.apache.zookeeper.ZooDefs;
+            import org.apache.zookeeper.ZooKeeper;
             import org.apache.zookeeper.client.ZKClientConfig;
             class Example {
                 interface Work { void start(long token); void stop(); void run(long token) throws InterruptedException; }
                 ElectionSession session;
+                ZooKeeper client;
                 Work work;
                 Executor listeners;
                 Executor workers;
@@ -73,10 +77,9 @@ class DocumentedExamplesTest {
     @Test
     void everyExample_compiles() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (String page : List.of("docs/guide/last-will.md", "docs/guide/installation.md", "README.md")) {
-            String text =
-                    Snippets.withoutQuotes(Files.readString(Repository.root().resolve(page)));
-            all(INDENTED, FENCED.matcher(text).replaceAll("")).stream()
+        for (Path page : compiledPages()) {
+            String text = Snippets.withoutQuotes(Files.readString(page));
+            all(INDENTED, ANY_FENCED.matcher(text).replaceAll("")).stream()
                     .filter(DocumentedExamplesTest::isJava)
                     .forEach(examples::add);
             examples.addAll(all(FENCED, text));
@@ -143,6 +146,18 @@ class DocumentedExamplesTest {
         assertThat(all(INDENTED, "Words.\n\n" + wrong + "\nMore words.\n")).hasSize(1);
         assertThat(isJava(wrong)).isTrue();
         assertThat(errors(wrong)).contains("contents");
+    }
+
+    /** Returns the README, the guide and the reference, except the page whose blocks TestkitPageTest compares with running tests. */
+    private static List<Path> compiledPages() throws IOException {
+        List<Path> pages = new ArrayList<>(List.of(Repository.root().resolve("README.md")));
+        for (String part : List.of("docs/guide", "docs/reference")) {
+            try (Stream<Path> files = Files.list(Repository.root().resolve(part))) {
+                files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+            }
+        }
+        pages.removeIf(page -> page.endsWith("guide/testkit.md"));
+        return pages;
     }
 
     private static boolean isJava(String block) {
