@@ -1,5 +1,9 @@
 #!/bin/sh
 # Deletes old snapshots and logs of the server in zoo.cfg, which may be running: zkCleanup.sh [--config DIR] -n COUNT
+#
+# Deviation: this script verifies checksums, reports corrupt snapshots, and deletes the oldest files first. It creates no directories,
+# and exits with 1 if a deletion fails. Like the toolkits, it prints no log lines on success; a failure can add the line
+# "ERROR Exiting JVM with code 1". The toolkits print UTF-8 even without a locale.
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 

@@ -1,5 +1,19 @@
 #!/bin/sh
 # Starts, stops and queries a server. Arguments, variables and output are compatible with ZooKeeper's zkServer.sh.
+#
+# Deviation: besides the differences from ZooKeeper 3.9 in docs/reference/packages.md, there are these:
+# - A failed start prints the end of the log, and removes the PID file. A PID file that names another program is treated as stale.
+# - Without a logback.xml, start logs to a rolling .log file, not to the .out file. JMXLOG4J has no effect.
+# - On Linux, a relative dataDir or ZOOPIDFILE refers to the running server's directory, unless the current one has dataDir/myid.
+# - stop exits with 1 if it may not signal the server, and with 2 if zoo.cfg is unreadable and ZOOPIDFILE is not set.
+# - stop works if a data directory is missing, even with ZOO_DATADIR_AUTOCREATE_DISABLE.
+# - restart keeps --config and ZOOCFG.
+# - status takes only the zookeeper.*, java.net.* and javax.net.* properties from SERVER_JVMFLAGS. It also uses contexts, and explains
+#   a TLS failure on standard error.
+# - version and print-cmd print Matriarch's version and command line. The command line has no redirections.
+# - stop, status, version and print-cmd create no directories.
+# - All scripts read zoo.cfg as the server does, including "key: value", "key = value", repeated keys and CRLF.
+# - No script prints the path of java to standard output. An invalid JAVA_HOME causes a warning.
 
 # PID 1 of a container ignores signals for which it has no handler.
 [ $$ != 1 ] || trap 'exit 143' TERM INT

@@ -2,6 +2,22 @@
 <!--
   Without a logback.xml, a server started by zkServer.sh logs to a rolling file in logs/, or to the console if it runs in the foreground.
   To change this, copy this file to logback.xml. A running server applies changes to that file within seconds.
+
+  If the file leaves the server without a working appender, the server warns and uses its default log. One cause is an "if" element with
+  a "condition" attribute, which Logback does not support. To disable the log, set the root level to OFF.
+
+  A file written for ZooKeeper works too, and %X{myid} prints the server id. The levels and appenders of ZooKeeper's loggers apply to
+  the following Matriarch loggers. A level that you set for the Matriarch logger itself takes precedence.
+
+    org.apache.zookeeper.server and its parents      io.matriarch
+      .quorum                                        io.matriarch.election, io.matriarch.zab, io.matriarch.server.election
+      .quorum.FastLeaderElection                     io.matriarch.election
+      .quorum.QuorumCnxManager                       io.matriarch.server.election
+      .SessionTrackerImpl                            io.matriarch.session
+      .NIOServerCnxn, .NettyServerCnxn, factories    io.matriarch.session
+      .persistence                                   io.matriarch.storage
+      .PurgeTxnLog, .DatadirCleanupManager           io.matriarch.server.AutoPurge
+      .admin                                         io.matriarch.server.admin
 -->
 <configuration>
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">

@@ -2,7 +2,8 @@
 # Compares the tarball's zkServer.sh, zkCleanup.sh and toolkits with ZooKeeper's, on generated input:
 #   dist/src/trial/compare.sh ZOOKEEPER_HOME [FIRST_SEED [COUNT [TARBALL]]]
 # ZOOKEEPER_HOME has bin and lib of ZooKeeper 3.9. Each seed chooses a configuration, variables, a working directory and arguments. The
-# comparison covers both streams, exit codes, files and JVM options. "Deliberate" marks the differences in docs/guide/installation.md.
+# comparison covers both streams, exit codes, files and JVM options. "Deliberate" marks the differences that
+# docs/reference/packages.md and the headers of the scripts list.
 # Requires root on Linux. Runs with private mount, process and network namespaces.
 set -u
 if [ "${1:-}" != --inside ]; then

@@ -27,7 +27,7 @@ final class ElectionRules {
     /** Returns the warning for a server that starts with a UDP election algorithm. */
     static String purpose() {
         return "is intended only for migration from or to ZooKeeper 3.4: anyone who can send UDP datagrams to this"
-                + " server can vote. Change it to 3 with a rolling restart (see docs/guide/migration.md)";
+                + " server can vote. Change it to 3 with a rolling restart (see docs/reference/packages.md)";
     }
 
     /**

@@ -53,7 +53,7 @@ class Release34Matrix {
         assertThat(leaders).as("ours led, too").contains(2);
     }
 
-    /** docs/guide/migration.md: each server of 3.4 is replaced, the leader last, while a client writes. */
+    /** docs/reference/packages.md: each server of 3.4 is replaced, the leader last, while a client writes. */
     @ParameterizedTest(name = "electionAlg={0}")
     @ValueSource(strings = {"0", "1", "3"})
     void eachIsReplacedAndNothingIsLost(String algorithm) throws Exception {

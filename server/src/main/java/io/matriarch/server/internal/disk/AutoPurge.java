@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * logged and retried at the next interval, because it affects only disk space.
  */
 public final class AutoPurge {
-    /** Operators refer to this name in logging configurations (docs/guide/installation.md). */
+    /** Operators refer to this name in logging configurations (conf/logback_sample.xml). */
     private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.server.AutoPurge");
 
     private final ServerId self;

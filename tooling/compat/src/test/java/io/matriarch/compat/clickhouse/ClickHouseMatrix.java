@@ -116,7 +116,7 @@ class ClickHouseMatrix {
         }
     }
 
-    /** The steps of docs/guide/migration.md. */
+    /** The steps of docs/reference/packages.md. */
     @Test
     void serversAreReplacedOneByOne_andBack() throws Exception {
         try (EnsembleProcess ensemble =
