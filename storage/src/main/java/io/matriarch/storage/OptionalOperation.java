@@ -2,7 +2,13 @@ package io.matriarch.storage;
 
 import java.io.IOException;
 
-/** The file operations that Matriarch uses and ZooKeeper does not need, with the rule that tells "not supported" from an I/O error. */
+/**
+ * The file operations that Matriarch uses and ZooKeeper does not need, with the rule that tells "not supported" from an I/O error.
+ *
+ * <p>Two cases cause no warning. Without hard links, the files in {@code former.*} are copied. If a volume reports a size of 0, free space
+ * is not checked. Real errors, such as {@code EIO}, {@code ENOSPC}, {@code EROFS} and {@code ESTALE}, are always fatal. Matriarch
+ * recognizes an error by its text, in English or in an installed translation of glibc.
+ */
 public enum OptionalOperation {
     DIRECTORY_FSYNC("fsync of a directory", "a power failure can undo the recent creation or renaming of a file"),
     LOCK("file locks", "nothing keeps a second process from writing to the same directory"),

@@ -21,7 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and verifies a backup or a copy of a data directory. Changes no file, and holds one tree at a time. */
+/**
+ * Lists and verifies a backup or a copy of a data directory. Changes no file, and holds one tree at a time.
+ *
+ * <p>{@code --verify} compares the files with the manifest, reads every snapshot, and replays every transaction against its digest. It
+ * then runs a server's startup in memory. A copy without any log is invalid, unless a restore wrote it.
+ */
 public final class BackupInspection {
     private final Path source;
     private final @Nullable Path logDir;

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A copy of a running backup may have read the manifest last, and then lacks the newest data that the manifest lists. Markers tell such
  * a copy from a damaged one. A marker is an empty file {@code version-2/complete.ZXID}, created when everything up to ZXID is durable. A
  * copying tool lists a directory before it reads the files, so a copy that has a marker must also have that data.
+ *
+ * <p>If a copy read the manifest last, {@code --verify} warns that the files end earlier, and succeeds. A log that lost whole records
+ * after the newest marker gets only the same warning. Markers are written for each new file, on exit, and hourly.
+ *
+ * <p>{@code purge}, {@code zkCleanup.sh}, {@code zkServer-initialize.sh}, {@code recover} and the server refuse a backup's directory. To
+ * use a copy of a backup as a {@code dataDir}, delete its {@code manifest.json} and {@code backup.lock}.
  */
 public final class BackupFiles {
     private static final String MARKER = "complete.";

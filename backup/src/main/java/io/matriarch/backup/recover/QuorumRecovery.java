@@ -20,7 +20,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Makes a stopped survivor the only member of a new ensemble, if no other survivor is a better choice. */
+/**
+ * Makes a stopped survivor the only member of a new ensemble, if no other survivor is a better choice.
+ *
+ * <p>Survivors are ordered as in an election: the higher {@code currentEpoch} wins, then the higher zxid.
+ *
+ * <p>If the command is interrupted, run it again. A server that starts in between has either its old history or the recovered one, and
+ * waits for a quorum of the old members.
+ */
 public final class QuorumRecovery {
     /** A lost quorum is an outage, so a survivor's last transaction is recent. */
     private static final Duration MAX_PLAUSIBLE_AGE = Duration.ofDays(1);

@@ -21,7 +21,12 @@ import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Restores the whole database into a new data directory. Its {@code version-2} appears in one rename where that is possible. */
+/**
+ * Restores the whole database into a new data directory. Its {@code version-2} appears in one rename where that is possible.
+ *
+ * <p>{@code version-2} appears in one step, and only its owner can read it. The restored {@code /zookeeper/config} is empty, so that a
+ * copy does not lead clients to the source's servers.
+ */
 final class DataDirRestore {
     private static final String VERSIONED = "version-2";
     private static final String STAGING = "restore.tmp";

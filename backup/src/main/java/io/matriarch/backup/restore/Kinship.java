@@ -23,7 +23,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.data.Stat;
 
-/** The evidence on whether a saved tree is from the history of the running ensemble. */
+/**
+ * The evidence on whether a saved tree is from the history of the running ensemble.
+ *
+ * <p>A source from another ensemble needs {@code --allow-foreign}. Different ensemble IDs decide that, so it includes a restored copy, and
+ * the same servers after {@code recover} or {@code restore --data-dir}. A server reports its ID through the word {@code peer}. Without two
+ * IDs, the command compares the top-level znodes, and warns if they prove nothing. It cannot always tell a plain copy of a data directory
+ * from its original.
+ */
 enum Kinship {
     /** The ensemble ID is the same, or the source knows one of the top-level znodes. */
     SAME,

@@ -20,7 +20,7 @@ import io.matriarch.wire.disk.SnapshotPiece;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the ensemble's database with a snapshot that an operator uploads (docs/guide/backup.md). The leader performs these steps:
+ * Replaces the ensemble's database with a snapshot that an operator uploads (docs/reference/restore.md). The leader performs these steps:
  *
  * <pre>
  * step                                         clients
