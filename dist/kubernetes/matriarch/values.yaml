@@ -1,23 +1,33 @@
+# A tag can be reused. "kubectl exec zk-0 -c server -- matriarch version" shows the commit that a pod runs.
 image: matriarch:0.2.0
 # For a private registry, as in [{name: registry-login}].
 imagePullSecrets: []
 
 # The number of servers: 1, 3 or 5. Change it in steps of one, even from 1 to 3, and wait until all pods are ready after each step.
 # This guarantees that every majority of the new ensemble has all committed data.
+# Without Helm, each new server waits until those with lower ordinals are serving and know each other. A server that returns with an
+# outdated volume waits too, but only if a serving server reports that it is not a member. A removed pod keeps running until the others
+# have restarted with the new membership. If a scale-down came with a bad image or config, also delete the broken pod.
 replicas: 3
 # The number of servers that the ensemble was created with. Do not change it when you add servers. When you remove servers,
 # lower it so that it does not exceed replicas.
 founders: 3
 
 # How long a deleted pod keeps running while the quorum depends on its server, for example in a rolling update while another pod is down.
+# After this time, the server stops anyway. Pods that are deleted together stop one after the other, whichever tool deletes them. "kubectl
+# delete pod --now" skips the wait only if it is the first deletion of that pod. The Service sends connections to deleted pods only while
+# no other pod is ready. That needs kube-proxy 1.26 or an equivalent; otherwise, clients cannot reconnect in that state.
 stopTimeoutSeconds: 600
 # If true, helm upgrade restarts or removes a server even while others are down. Set it back to false in the next upgrade.
+# Kubernetes updates the last pod first, even while an earlier one is down. If the update repairs the broken pod, set this to true and
+# delete that pod, which comes back with the new template.
 allowQuorumLoss: false
-# If true, new pods mount their volumes but run no server or backup. The runbooks in docs/guide/kubernetes.md use this.
+# If true, new pods mount their volumes but run no server or backup. The runbooks in docs/guide/kubernetes-runbooks.md use this.
 maintenance: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings follow. A 4lw.commands.whitelist here replaces the chart's, so start it
 # with srvr,ruok,mntr,conf,isro,jrnl,peer.
+# Each pod keeps the zoo.cfg that it was created with in an annotation, even if its container restarts. Do not put passwords here.
 config: |
   autopurge.purgeInterval=24
 
@@ -26,6 +36,7 @@ config: |
 tls:
   secret: ""
   # If true, the servers do not open the plaintext port, 2181, and the admin port offers no snapshot or restore.
+  # To keep those, set admin.snapshot.enabled and admin.restore.enabled in config. zkCli.sh needs TLS settings even inside a pod.
   only: false
 
 # SASL for clients: the name of a secret with jaas.conf, whose Server section lists the users or the server's Kerberos keytab.
@@ -38,6 +49,8 @@ storage:
   class: ""
 
 # A continuous backup (docs/guide/backup.md): the Deployment RELEASE-backup, with its own volume. It gets a server's heap and resources.
+# Earlier charts used a StatefulSet with the pod RELEASE-backup-0. An upgrade keeps its volume, and size and class must match that claim.
+# If your tool does not prune, the old pod continues and blocks the new one until you run "kubectl delete statefulset RELEASE-backup".
 backup:
   enabled: false
   retain: 7d
@@ -50,6 +63,7 @@ backup:
 
 # Choose a heap of twice the size of the tree, which may fill up to 71 % of it (docs/guide/memory.md).
 # The rest of the memory is for network buffers and the JVM itself.
+# The memory limit must exceed the heap by at least 128 MB, and should be twice the heap.
 heapMegabytes: 512
 resources:
   requests: {cpu: 250m, memory: 1Gi}

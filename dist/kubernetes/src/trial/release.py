@@ -50,8 +50,8 @@ def settle(name="zk"):
 
 
 def runbook(heading):
-    """Returns the shell blocks of a section in docs/guide/kubernetes.md."""
-    section = (REPOSITORY / "docs/guide/kubernetes.md").read_text().split(f"# {heading}\n")[1].split("\n##")[0]
+    """Returns the shell blocks of a section in docs/guide/kubernetes-runbooks.md."""
+    section = (REPOSITORY / "docs/guide/kubernetes-runbooks.md").read_text().split(f"# {heading}\n")[1].split("\n##")[0]
     return re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
 
 

@@ -1,4 +1,7 @@
-"""Runs the commands of docs/guide/kubernetes.md as they are written."""
+"""Runs the commands of docs/guide/kubernetes-runbooks.md as they are written.
+
+Their deletions use --wait=false, because kubectl 1.34 can keep waiting for a pod that has already been replaced.
+"""
 
 from api import NAMESPACE, WORK, call, wait_for
 from release import ReleaseTest, runbook, settle, sh, upgrade

@@ -89,6 +89,6 @@ record TreeFacts(
                         ? "The ACL of " + example.path() + " has"
                         : "The ACLs of " + count + " znodes, such as " + example.path() + ", have")
                 + " the empty x509 ID, which matches every certificate without a subject. Set matriarch.x509.emptyIdentity=true"
-                + " while older servers run, and follow the steps in docs/guide/security.md#certificates-without-a-subject.";
+                + " while older servers run, and follow the steps in docs/reference/security.md#certificates-without-a-subject.";
     }
 }

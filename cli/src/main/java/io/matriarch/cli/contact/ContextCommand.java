@@ -23,7 +23,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "context",
         mixinStandardHelpOptions = true,
-        description = "Save how to reach an ensemble: its servers, TLS and credentials.",
+        description = {
+            "Save how to reach an ensemble: its servers, TLS and credentials.",
+            "%nWith --servers or a zoo.cfg, the default context applies only if it lists all those hosts and ports."
+                    + " A context from --context or MATRIARCH_CONTEXT always applies. --servers and --auth replace its"
+                    + " servers and credentials, --client-configuration replaces the keys in that file, and --config"
+                    + " replaces the servers and the settings for quorum ports.",
+            "%nContexts are stored in ~/.config/matriarch, or below XDG_CONFIG_HOME. Only you can read them.%n"
+        },
         commandListHeading = "%nCommands:%n",
         footerHeading = "%nExamples:%n",
         footer = {

@@ -75,6 +75,6 @@ final class ContextKeys {
             return "unknown key " + key + "; did you mean " + nearest + "?";
         }
         // Each release of ZooKeeper's client adds settings.
-        return key.startsWith(CLIENT) ? null : "unknown key " + key + "; docs/guide/contexts.md lists the keys";
+        return key.startsWith(CLIENT) ? null : "unknown key " + key + "; docs/reference/security.md lists the keys";
     }
 }

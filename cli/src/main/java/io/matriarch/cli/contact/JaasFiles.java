@@ -8,7 +8,11 @@ import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
-/** Combines JAAS files, such as a server's from JVMFLAGS and a client's. ZooKeeper's client reads only the JVM's one configuration. */
+/**
+ * Combines JAAS files, such as a server's from JVMFLAGS and a client's. ZooKeeper's client reads only the JVM's one configuration.
+ *
+ * <p>The client's file adds only the sections that are missing from the file in JVMFLAGS.
+ */
 final class JaasFiles extends Configuration {
     private final Configuration first;
     private final Configuration second;

@@ -18,7 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Loads keys and certificates from JKS, PKCS #12 and PEM files into an in-memory key store. */
+/**
+ * Loads keys and certificates from JKS, PKCS #12 and PEM files into an in-memory key store.
+ *
+ * <p>A PEM key and its certificates can be two files in one directory, with the same name and the extensions .key and .crt. The store's
+ * password decrypts an encrypted key. Every certificate in a PEM trust store is trusted.
+ */
 public final class KeyStoreLoader {
     public static final String PEM = "PEM";
 

@@ -1,4 +1,4 @@
-/** Reads keys and certificates for servers and clients; see docs/guide/security.md. Depends only on the JDK. Not for applications. */
+/** Reads keys and certificates for servers and clients; see docs/reference/security.md. Depends only on the JDK. Not for applications. */
 @NullMarked
 package io.matriarch.keys.internal;
 

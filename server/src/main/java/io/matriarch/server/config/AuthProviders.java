@@ -15,7 +15,7 @@ final class AuthProviders {
 
     static final String ZOOKEEPER_PACKAGE = "org.apache.zookeeper.server.auth.";
     private static final String REMEDY =
-            "implement " + AuthenticationScheme.class.getName() + " instead, see docs/guide/security.md";
+            "implement " + AuthenticationScheme.class.getName() + " instead, see docs/guide/authentication.md";
 
     private static final String DIGEST = "digest";
     private static final String SASL = AuthenticationRules.SASL;

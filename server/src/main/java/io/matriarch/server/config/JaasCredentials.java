@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and validates the credentials in JAAS sections, both at startup and on reload. Password login modules are never run and only their
  * options are read, so ZooKeeper's classes are not needed. The Kerberos login module comes from the JDK.
+ *
+ * <p>The users of all login modules in a section count, and a user's last password applies. A syntax error or a misspelled Server section
+ * prevents startup. Users or a SASL provider that no client can use cause a warning.
  */
 final class JaasCredentials {
     private static final String USER = "user_";

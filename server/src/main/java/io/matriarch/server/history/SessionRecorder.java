@@ -18,7 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the session record on its own thread. The caller never waits: entries that do not fit into the queue are dropped. */
+/**
+ * Writes the session record on its own thread. The caller never waits: entries that do not fit into the queue are dropped.
+ *
+ * <p>A connection gets an entry with its first write, and another if it authenticates later. An entry has at most 8 users of 256
+ * characters each, without passwords or hashes. The default size keeps 100,000 to 200,000 short entries. A size of 0 leaves existing
+ * files in place. The files are not fsynced, and dropped entries cause one warning per hour.
+ */
 @Internal
 public final class SessionRecorder {
     /** With the limits on users, the queue holds at most 16 million characters, and typically under 1 MB. */

@@ -5,7 +5,7 @@
  * <p>The log holds only session ids, so {@link SessionRecorder} keeps each writer's address and users in a bounded file in {@code dataDir}.
  * No guarantee depends on that file, so it is never fsynced and its failures are only logged.
  *
- * <p>Source: docs/guide/backup.md, docs/guide/console.md, docs/guide/security.md. May use: wire, core.port, core.tree, storage.
+ * <p>Source: docs/guide/backup.md, docs/guide/console.md, docs/reference/security.md. May use: wire, core.port, core.tree, storage.
  */
 @NullMarked
 package io.matriarch.server.history;

@@ -13,7 +13,12 @@ import java.util.Objects;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The validity of the certificates that a port uses: the chains that it presents and the certificates that it trusts. */
+/**
+ * The validity of the certificates that a port uses: the chains that it presents and the certificates that it trusts.
+ *
+ * <p>Certificates that clients present are not covered. In a trust store with more than 20 certificates, only the issuers of the server's
+ * chain are covered.
+ */
 final class CertificateExpiry {
     /**
      * A larger trust store is treated as a bundle of public CAs. Some of those are always about to expire, so only the issuers of the

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 /**
  * Predicts which certificates {@link PeerHostnameVerifier} will reject, from a server's stores and without connecting to other servers.
  * ZooKeeper 3.9 verifies no host names between servers in its default FIPS mode, so a working ensemble can have such certificates.
+ *
+ * <p>The other servers' certificates are checked only if the trust store holds them instead of a CA.
  */
 @Internal
 public final class HostnameForecast {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Admits only members and named identities to the ports between servers. A trusted certificate is not enough, because the same CA often
  * issues those of applications, and an observer receives all data regardless of ACLs. Call its methods only on the core thread.
+ *
+ * <p>Without {@code membersOnly} or required SASL, {@code server --check}, {@code adopt} and {@code ensemble status} print a note that
+ * does not change their exit codes. The leader always logs the address and subject of a learner without a member's id.
  */
 @Internal
 public final class PeerAuthorization implements Gate {

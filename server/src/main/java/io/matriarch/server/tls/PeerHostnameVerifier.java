@@ -11,7 +11,13 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies that a trusted certificate belongs to the server at the other end (host name verification). */
+/**
+ * Verifies that a trusted certificate belongs to the server at the other end (host name verification).
+ *
+ * <p>The certificate must name the host of the server line or its IP address. If the line has an address, its reverse DNS name also
+ * matches. On an incoming connection, the certificate must match the remote address or the host of a member. As in ZooKeeper, one
+ * asterisk matches any text without a dot.
+ */
 final class PeerHostnameVerifier {
     private final QuorumTls config;
     private final AddressBook book;

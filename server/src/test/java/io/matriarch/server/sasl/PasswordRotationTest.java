@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the reloading of the JAAS file and the steps of "Password rotation" in docs/guide/security.md. */
+/** Tests the reloading of the JAAS file and the steps of "Password rotation" in docs/guide/authentication.md. */
 @Timeout(60)
 class PasswordRotationTest {
     private static final String ENSEMBLE = """

@@ -287,7 +287,7 @@ class TlsContextTest {
         assertThat(context.reloadFailure().orElseThrow()).contains("store.jks", "incomplete");
     }
 
-    /** Follows "Rotating a CA" in docs/guide/security.md, one server at a time. */
+    /** Follows "Rotating a CA" in docs/reference/security.md, one server at a time. */
     @Test
     @VerifyTier
     void serversCanConnectThroughoutTheRotationOfTheirCa() throws Exception {

@@ -17,7 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the JAAS file for changed passwords. It uses a dedicated thread, because the file system may hang. */
+/**
+ * Polls the JAAS file for changed passwords. It uses a dedicated thread, because the file system may hang.
+ *
+ * <p>Adding or removing a section, or changing a Kerberos section, needs a restart. A pipe, a remote URL, a path with a property
+ * reference and {@code login.config.url.N} are read only at startup.
+ */
 final class JaasMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(JaasMonitor.class);
     private static final int INTERVAL_MILLIS = 500;
