@@ -282,7 +282,10 @@ public final class Main implements Callable<Integer> {
     }
 
     /** {@code matriarch version}: prints the version on one line. */
-    @Command(name = "version", description = "Print the version, the commit and its date, and the Java version.")
+    @Command(
+            name = "version",
+            mixinStandardHelpOptions = true,
+            description = "Print the version, the commit and its date, and the Java version.")
     static final class VersionCommand implements Callable<Integer> {
         @Spec
         private CommandSpec spec;

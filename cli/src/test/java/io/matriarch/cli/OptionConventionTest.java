@@ -103,6 +103,13 @@ class OptionConventionTest {
                 .orElseThrow();
     }
 
+    @Test
+    void everyCommand_acceptsHelp() {
+        assertThat(commands().filter(command -> spec(command).findOption("--help") == null))
+                .as("help itself, and the commands that the launcher runs")
+                .allMatch(command -> command.matches("matriarch (help|bench|soak|build)"));
+    }
+
     /** Parses from the root, whose parser sees all arguments first. */
     private static ParseResult parse(String command, String... arguments) {
         ParseResult result = COMMANDS.get(0)
