@@ -19,6 +19,8 @@
         <include>monitoring/*.yml</include><include>monitoring/*.json</include>
         <include>examples/python/*.py</include><include>examples/go/*.go</include><include>examples/go/go.mod</include>
         <include>examples/node/*.js</include><include>examples/kubernetes/*.yaml</include>
+        <include>examples/README.md</include><include>examples/last-will/*.sh</include>
+        <include>examples/*/pom.xml</include><include>examples/*/src/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>src/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>

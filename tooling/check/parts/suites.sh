@@ -225,6 +225,13 @@ adoption() {
     maven verify dist -Dtest=none -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=AdoptionMatrix -Dmatriarch.seed="$1"
 }
 
+guide() {
+    need_namespaces
+    need curl openssl nc=netcat-openbsd
+    ready
+    maven verify dist -Dtest=none -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=GuideMatrix
+}
+
 debian() {
     need_namespaces
     need_debootstrap

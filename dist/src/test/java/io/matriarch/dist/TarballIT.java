@@ -7,9 +7,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,21 @@ class TarballIT {
         for (String script : List.of("matriarch", "zkServer.sh", "zkCli.sh", "zkEnv.sh", "zkCleanup.sh")) {
             assertThat(installation.file("bin/" + script)).isExecutable();
         }
+    }
+
+    @Test
+    void everyLink_leadsToAFileInTheTarball() throws IOException {
+        Pattern link = Pattern.compile("]\\(([^)#\\s:]+)[#)]");
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                link.matcher(Files.readString(page))
+                        .results()
+                        .forEach(match -> targets.add(page.resolveSibling(match.group(1))));
+            }
+        }
+        assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
     }
 
     @Test
