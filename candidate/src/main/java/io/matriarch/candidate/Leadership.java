@@ -16,7 +16,7 @@ import org.apache.zookeeper.Op;
  *
  * <h2>Timing</h2>
  *
- * <p>T is the session timeout that the servers granted. Times count from when the last confirmation was *sent*. If the servers grant less
+ * <p>T is the session timeout that the servers granted. Times count from when the last confirmation was <em>sent</em>. If the servers grant less
  * than was requested, the session reports a warning.
  *
  * <ul>

@@ -86,13 +86,14 @@ final class Inventory {
 
     /** Returns each section of the page on disasters, and each section of another page that has executable steps. */
     static List<String> runbooks() throws IOException {
-        List<String> runbooks = new ArrayList<>(find("runbook ", read("docs/guide/disaster-recovery.md"), "(?m)^## (.*)"));
-        runbooks.addAll(
-                find("runbook ", read("docs/guide/operations.md"), "(?m)^## (Rolling restart|Changing the membership)$"));
+        List<String> runbooks =
+                new ArrayList<>(find("runbook ", read("docs/guide/disaster-recovery.md"), "(?m)^## (.*)"));
+        runbooks.addAll(find(
+                "runbook ", read("docs/guide/operations.md"), "(?m)^## (Rolling restart|Changing the membership)$"));
         try (Stream<Path> pages = Files.list(Path.of("../docs/guide"))) {
             pages.filter(page -> page.toString().endsWith(".md"))
-                    .flatMap(
-                            page -> Stream.of(read("docs/guide/" + page.getFileName()).split("\n## ")))
+                    .flatMap(page ->
+                            Stream.of(read("docs/guide/" + page.getFileName()).split("\n## ")))
                     .filter(section ->
                             section.contains("```sh\n# On server") || section.contains("```sh\n# On each server"))
                     .forEach(section -> runbooks.add("runbook " + section.substring(0, section.indexOf('\n'))));

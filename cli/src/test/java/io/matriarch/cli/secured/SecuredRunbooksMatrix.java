@@ -58,7 +58,9 @@ class SecuredRunbooksMatrix {
 
     private static List<RunbookStep> steps(String heading) {
         return RunbookStep.parse(
-                Inventory.read("docs/guide/disaster-recovery.md") + Inventory.read("docs/guide/standalone.md"), heading, 3);
+                Inventory.read("docs/guide/disaster-recovery.md") + Inventory.read("docs/guide/standalone.md"),
+                heading,
+                3);
     }
 
     private String execute(List<RunbookStep> steps) throws IOException {

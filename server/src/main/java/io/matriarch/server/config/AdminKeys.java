@@ -31,7 +31,7 @@ public final class AdminKeys {
                     "admin.serverPort", AdminSettings.DEFAULT_PORT, "", Section.MAX_PORT)
             .doc("The admin server listens on this port. 0 selects a free port.");
     static final Key<String> ADMIN_ADDRESS = SECTION.address("admin.serverAddress")
-            .doc("The admin server listens on this address. See [restricting access](../guide/security.md#the-admin-port).");
+            .doc("The admin server listens on this address. See [restricting access](security.md#the-admin-port).");
     static final Key<String> ADMIN_URL = SECTION.key("admin.commandURL", new UrlPath(), "/commands")
             .doc("The admin commands are served under this path.");
     static final Key<Integer> ADMIN_IDLE_TIMEOUT = SECTION.integerOrDefault(
@@ -40,7 +40,7 @@ public final class AdminKeys {
     static final Key<Boolean> ADMIN_HTTPS = SECTION.boolOrDefault("admin.forceHttps", false)
             .sinceZooKeeper3(6)
             .protectiveIf(true)
-            .doc("If true, the port accepts only [TLS](../guide/security.md#the-admin-port).");
+            .doc("If true, the port accepts only [TLS](security.md#the-admin-port).");
     static final Key<Boolean> ADMIN_UNIFICATION = SECTION.boolOrDefault("admin.portUnification", false)
             .conditional()
             .doc("If true, the port accepts both TLS and plaintext.");
@@ -55,7 +55,7 @@ public final class AdminKeys {
                     "admin.needClientAuth accepts only the certificates of ssl.quorum.trustStore");
     static final Key<Boolean> ADMIN_CLIENT_ACCESS = SECTION.boolOrDefault("admin.enforceClientAccess", true)
             .doc("If true, callers get [no more than the client port would give"
-                    + " them](../guide/security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
+                    + " them](security.md#who-may-run-which-command). `false` restores ZooKeeper's behavior.");
     static final Key<Boolean> ADMIN_SNAPSHOT = SECTION.boolOrDefault("admin.snapshot.enabled", true)
             .protectiveIf(false)
             .doc("This enables the [snapshot](../guide/backup.md#copies-and-snapshots-of-one-server) command.");

@@ -20,7 +20,7 @@ public final class AuditKeys {
 
     static final Key<Boolean> AUDIT = SECTION.boolOrFalse("audit.enable", false)
             .protectiveIf(true)
-            .doc("If true, the [audit log](../guide/security.md#the-audit-log) records who changed what.")
+            .doc("If true, the [audit log](security.md#the-audit-log) records who changed what.")
             .explain("the audit log records who changed what", "the audit log is disabled");
     static final Key<String> AUDIT_LOGGER = SECTION.text("audit.impl.class", "")
             .doc("The server accepts only ZooKeeper's two built-in audit loggers as values.")
@@ -29,7 +29,7 @@ public final class AuditKeys {
                     "matriarch.sessionRecordSizeInKb", 16_384, "KiB")
             .atLeast(0)
             .doc(
-                    "This limits the [session record](../guide/security.md#the-session-record), which names the client behind each session that writes."
+                    "This limits the [session record](security.md#the-session-record), which names the client behind each session that writes."
                             + " 0 disables it.")
             .explain(
                     "up to {bytes} record the address and the users of each client that writes",

@@ -21,8 +21,9 @@ final class AuthenticationKeys {
             .rejectsClients()
             .conditional()
             .lenient()
-            .doc("If true, [clients must authenticate](../guide/security.md#clients-that-must-authenticate) with one of the"
-                    + " schemes in `enforce.auth.schemes`.")
+            .doc(
+                    "If true, [clients must authenticate](../guide/authentication.md#clients-that-must-authenticate) with one of the"
+                            + " schemes in `enforce.auth.schemes`.")
             .explain(Effect.REQUIRED);
     static final Key<Set<String>> ENFORCED_SCHEMES = SECTION.key("enforce.auth.schemes", Syntax.NAMES, Set.of())
             .protective()
@@ -73,7 +74,7 @@ final class AuthenticationKeys {
             .explain("a client with this user's password is a superuser", "no digest superuser is configured");
     static final Key<String> AUTH_PROVIDER = SECTION.text("authProvider.", "")
             .protective()
-            .doc("Each line adds an [authentication scheme](../guide/security.md#authentication-schemes) to the built-in"
+            .doc("Each line adds an [authentication scheme](../guide/authentication.md) to the built-in"
                     + " `world`, `digest` and `ip`.")
             .explain("ACLs can use this scheme");
 

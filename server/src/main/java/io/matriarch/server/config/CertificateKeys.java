@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class CertificateKeys {
     static final Section CLIENTS = new Section("TLS for clients", Feature.CLIENT_TLS);
     public static final Key<Boolean> EMPTY_IDENTITY = CLIENTS.bool("matriarch.x509.emptyIdentity", false)
-            .doc("If true, all [certificates without a subject](../guide/security.md#certificates-without-a-subject)"
+            .doc("If true, all [certificates without a subject](security.md#certificates-without-a-subject)"
                     + " are the same user, as in ZooKeeper.")
             .explain(
                     "all certificates without a subject are the same user",
@@ -27,7 +27,7 @@ public final class CertificateKeys {
     static final Section SERVERS = new Section("TLS and SASL between servers", Feature.ENSEMBLE);
     public static final Key<Boolean> MEMBERS_ONLY = SERVERS.bool("matriarch.quorum.membersOnly", false)
             .protectiveIf(true)
-            .doc("If true, a certificate [may join](../guide/security.md#who-may-join) only if it names a member's host"
+            .doc("If true, a certificate [may join](security.md#who-may-join) only if it names a member's host"
                     + " or has a listed subject.")
             .explain("only members and backup subjects may join", "servers that are not members may join as observers");
     static final Key<String> ALLOWED_SUBJECTS = SERVERS.text("matriarch.quorum.allowedSubjects", "")

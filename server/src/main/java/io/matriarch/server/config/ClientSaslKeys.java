@@ -24,7 +24,7 @@ final class ClientSaslKeys {
     static final Key<String> SASL_SECTION = SECTION.text("sasl.serverconfig", "Server")
             .protective()
             .doc("The server uses this section of the JAAS file to [authenticate"
-                    + " clients](../guide/security.md#clients-with-passwords).")
+                    + " clients](../guide/authentication.md#clients-with-passwords).")
             .explain(Effect.LOGIN);
     static final Key<String> JAAS_FILE = SECTION.text("java.security.auth.login.config", "")
             .from(JVM_OPTION)
@@ -52,7 +52,7 @@ final class ClientSaslKeys {
     static final Key<Boolean> REMOVE_HOST = SECTION.boolOrFalse("kerberos.removeHostFromPrincipal", false)
             .conditional()
             .doc(
-                    "If true, the server removes the host from a principal's [id in ACLs](../guide/security.md#clients-with-kerberos).")
+                    "If true, the server removes the host from a principal's [id in ACLs](../guide/authentication.md#clients-with-kerberos).")
             .explain(Effect.PRINCIPAL);
     static final Key<Boolean> REMOVE_REALM = SECTION.boolOrFalse("kerberos.removeRealmFromPrincipal", false)
             .conditional()

@@ -25,7 +25,8 @@ final class QuorumSaslKeys {
     static final Key<Boolean> QUORUM_SASL = SECTION.bool("quorum.auth.enableSasl", false)
             .fileOnlyInZooKeeper()
             .protectiveIf(true)
-            .doc("If true, the server supports [SASL between servers](../guide/security.md#sasl-between-servers).");
+            .doc(
+                    "If true, the server supports [SASL between servers](../guide/authentication.md#sasl-between-servers).");
     static final Key<Boolean> LEARNER_SASL = SECTION.bool("quorum.auth.learnerRequireSasl", false)
             .fileOnlyInZooKeeper()
             .protectiveIf(true)

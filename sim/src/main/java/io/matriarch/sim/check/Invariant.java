@@ -36,7 +36,8 @@ public enum Invariant {
     SESSION_EPHEMERALS("ZAB-18.31, CLIENT-9.4: closing a session deletes exactly its ephemeral znodes"),
     TIME_TO_LIVE("CLIENT-9.5: a TTL znode expires only if it has no children and was unchanged for its TTL"),
     SESSION_EXPIRY("ZAB-18.36: no session expires before its timeout"),
-    LEASES_RUN_OUT("docs/reference/restore.md: no ephemeral znode follows a restore before the former owners' session timeout"),
+    LEASES_RUN_OUT(
+            "docs/reference/restore.md: no ephemeral znode follows a restore before the former owners' session timeout"),
     SESSION_ANSWER("ZAB-18.35, CLIENT-3.2: a resumed session is alive, a refused one is not"),
     LOCAL_SESSION("ZAB-12: a local session is served only by the server that created it"),
     READ_ONLY("CLIENT-19, ZAB-D20: a server without a quorum acknowledges no write and changes nothing"),

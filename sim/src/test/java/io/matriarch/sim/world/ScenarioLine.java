@@ -65,6 +65,7 @@ final class ScenarioLine {
     }
 
     IllegalArgumentException invalid(String problem) {
-        return new IllegalArgumentException("Invalid command '" + text + "': " + problem + ". See docs/internals/testing.md.");
+        return new IllegalArgumentException(
+                "Invalid command '" + text + "': " + problem + ". See docs/internals/testing.md.");
     }
 }

@@ -152,7 +152,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "DIR",
-            description = "Run the benchmarks of docs/guide/performance.md and write DIR/index.html with charts."
+            description = "Run the benchmarks of docs/internals/results.md and write DIR/index.html with charts."
                     + " Results already in DIR are reused. Can be combined with --quick, --only, --flavor"
                     + " and --data-dir.")
     @Nullable

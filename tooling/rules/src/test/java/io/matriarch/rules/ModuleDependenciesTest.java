@@ -46,7 +46,8 @@ class ModuleDependenciesTest {
 
     @Test
     void storage_usesWireAndTheCoresPort() {
-        // docs/internals/adr/0002: the lane that performs the core's storage effects runs under the server and the simulator.
+        // docs/internals/adr/0002: the lane that performs the core's storage effects runs under the server and the
+        // simulator.
         // docs/internals/adr/0007: one of them stores configurations.
         mayUse("storage", "io.matriarch.wire..", "io.matriarch.core.port..", "io.matriarch.core.quorum..");
     }

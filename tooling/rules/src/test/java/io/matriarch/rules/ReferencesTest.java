@@ -115,10 +115,10 @@ class ReferencesTest {
     }
 
     @Test
-    void everyInvariantOnTheGuaranteesPage_exists() {
+    void everyInvariantOnTheInvariantsPage_exists() {
         String declarations =
                 text(Repository.root().resolve("sim/src/main/java/io/matriarch/sim/check/Invariant.java"));
-        List<String> names = CONSTANT.matcher(text(Repository.root().resolve("docs/guide/guarantees.md")))
+        List<String> names = CONSTANT.matcher(text(Repository.root().resolve("docs/internals/invariants.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

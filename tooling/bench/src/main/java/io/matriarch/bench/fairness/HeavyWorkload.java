@@ -2,7 +2,7 @@ package io.matriarch.bench.fairness;
 
 import java.util.Locale;
 
-/** The operations of the heavy client while the quiet client is measured. docs/guide/performance.md gives the sizes. */
+/** The operations of the heavy client while the quiet client is measured. docs/internals/results.md gives the sizes. */
 enum HeavyWorkload {
     LARGE_READS,
     LISTINGS,
