@@ -69,12 +69,14 @@ debian_packages() {
     for package in *.deb; do dpkg-deb -x "$package" . && rm "$package" || return; done
 }
 
-# maven_libraries GROUP ARTIFACT VERSION: the artifact and its dependencies, in lib.
+# maven_libraries GROUP ARTIFACT VERSION [GROUP ARTIFACT VERSION]...: the artifacts and their dependencies, in lib.
 maven_libraries() {
     cat > pom.xml << END
 <project>
   <modelVersion>4.0.0</modelVersion><groupId>io.matriarch</groupId><artifactId>download</artifactId><version>1</version>
-  <dependencies><dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency></dependencies>
+  <dependencies>
+    $(printf '<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>' "$@")
+  </dependencies>
 </project>
 END
     mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory=lib

@@ -110,7 +110,7 @@ export JAVA_HOME="$REAL_JAVA_HOME"
 exec unshare --net sh -c 'ip link set lo up && exec "$JAVA_HOME/bin/java" "$@"' java "$@"
 END
     chmod +x "$work/bin/java"
-    REAL_JAVA_HOME=$JAVA_HOME matrix "$1" -Djvm="$work/bin/java"
+    REAL_JAVA_HOME=$JAVA_HOME matrix "$1" -Djvm="$work/bin/java" "${@:2}"
 }
 
 clickhouse() {
@@ -118,6 +118,19 @@ clickhouse() {
     download chdb npm install --no-audit --no-fund --prefix . chdb@3.4.0
     ready
     matrix "$1" -Dmatriarch.chdb="$CHECK_TOOLS/chdb"
+}
+
+# product CLASS NAME VERSION: isolated, because the products accept requests without authentication.
+product() {
+    local artifact artifacts group coordinates=()
+    case $2 in
+        kafka) group=org.apache.kafka artifacts=(kafka_2.13 kafka-tools) ;;
+        solr) group=org.apache.solr artifacts=(solr-core solr-test-framework) ;;
+        hdfs) group=org.apache.hadoop artifacts=(hadoop-common hadoop-hdfs hadoop-hdfs-client) ;;
+    esac
+    for artifact in "${artifacts[@]}"; do coordinates+=("$group" "$artifact" "$3"); done
+    download "products/$2" maven_libraries "${coordinates[@]}"
+    isolated_matrix "$1" -Dproduct.name="$2" -Dproduct.libraries="$CHECK_TOOLS/products/$2/lib"
 }
 
 # upgrades CLASS SEED COMMIT...

@@ -1,0 +1,153 @@
+package io.matriarch.compat.products;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.matriarch.harness.ensemble.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Two SolrCloud nodes, each with a replica of the only shard. */
+final class SolrCluster implements Product {
+    private static final String NODE_CONFIG = """
+            <solr>
+              <solrcloud>
+                <str name="host">127.0.0.1</str>
+                <int name="hostPort">${hostPort}</int>
+                <str name="hostContext">solr</str>
+                <int name="zkClientTimeout">15000</int>
+              </solrcloud>
+            </solr>
+            """;
+    private static final String COLLECTION_CONFIG = """
+            <config>
+              <luceneMatchVersion>LATEST</luceneMatchVersion>
+              <schemaFactory class="ClassicIndexSchemaFactory"/>
+              <updateHandler class="solr.DirectUpdateHandler2"><updateLog/></updateHandler>
+              <requestHandler name="/select" class="solr.SearchHandler"/>
+            </config>
+            """;
+    private static final String SCHEMA = """
+            <schema name="records" version="1.7">
+              <fieldType name="string" class="solr.StrField"/>
+              <fieldType name="long" class="solr.LongPointField"/>
+              <field name="id" type="string"/>
+              <field name="batch" type="string"/>
+              <field name="_version_" type="long"/>
+              <uniqueKey>id</uniqueKey>
+            </schema>
+            """;
+
+    private final Map<String, JsonEndpoint> nodes = new TreeMap<>();
+    private final ProductProcesses processes;
+    private final String connectString;
+
+    SolrCluster(ProductProcesses processes, String connectString) {
+        this.processes = processes;
+        this.connectString = connectString;
+    }
+
+    @Override
+    public void start() throws Exception {
+        for (int i = 1; i <= 2; i++) {
+            int port = FreePorts.next();
+            String home = processes
+                    .write("solr" + i + "/solr.xml", NODE_CONFIG)
+                    .getParent()
+                    .toString();
+            String name = "solr-" + port;
+            nodes.put(name, new JsonEndpoint(port));
+            processes.start(
+                    name,
+                    processes
+                            .java(
+                                    SolrNode.class.getName(),
+                                    "-DzkHost=" + connectString,
+                                    "-Dsolr.install.dir=" + home,
+                                    "-Dlog4j2.level=INFO")
+                            .arguments(home, String.valueOf(port)));
+        }
+        for (JsonEndpoint node : nodes.values()) {
+            processes
+                    .await("two live nodes")
+                    .until(() -> status(node).path("live_nodes").size() == 2);
+        }
+        anyNode().post("/solr/admin/configs?action=UPLOAD&name=records", "application/octet-stream", configSet());
+        anyNode()
+                .get("/solr/admin/collections?action=CREATE&name=records&collection.configName=records"
+                        + "&numShards=1&replicationFactor=2&waitForFinalState=true");
+    }
+
+    @Override
+    public Optional<String> leader() throws Exception {
+        for (JsonNode replica : status(anyNode()).at("/collections/records/shards/shard1/replicas")) {
+            if (replica.path("leader").asBoolean()
+                    && replica.path("state").asText().equals("active")) {
+                return Optional.of("solr-"
+                        + URI.create(replica.required("base_url").asText()).getPort());
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void write(String batch, List<String> records) throws Exception {
+        // A node is healthy once it has reconnected to the ensemble.
+        for (JsonEndpoint node : nodes.values()) {
+            processes
+                    .await("a healthy node")
+                    .until(
+                            () -> node.get("/solr/admin/info/health?requireHealthyCores=true")
+                                    .path("status")
+                                    .asText(),
+                            "OK"::equals);
+        }
+        byte[] documents = JsonEndpoint.JSON.writeValueAsBytes(
+                records.stream().map(id -> Map.of("id", id, "batch", batch)).toList());
+        JsonNode response = anyNode().post("/solr/records/update?commit=true", "application/json", documents);
+        assertThat(response.at("/responseHeader/rf").asInt())
+                .as("replicas in %s", response)
+                .isEqualTo(nodes.size());
+    }
+
+    @Override
+    public List<String> read(String batch) throws Exception {
+        return anyNode()
+                .get("/solr/records/select?rows=1000&q=batch:" + batch)
+                .at("/response/docs")
+                .findValuesAsText("id");
+    }
+
+    @Override
+    public void kill(String node) {
+        processes.kill(node);
+        nodes.remove(node);
+    }
+
+    private JsonEndpoint anyNode() {
+        return nodes.values().iterator().next();
+    }
+
+    private static JsonNode status(JsonEndpoint node) throws Exception {
+        return node.get("/solr/admin/collections?action=CLUSTERSTATUS").path("cluster");
+    }
+
+    private static byte[] configSet() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("solrconfig.xml"));
+            zip.write(COLLECTION_CONFIG.getBytes(UTF_8));
+            zip.putNextEntry(new ZipEntry("schema.xml"));
+            zip.write(SCHEMA.getBytes(UTF_8));
+        }
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,13 @@
+package io.matriarch.compat.products;
+
+/** Runs one Solr node, given its home directory and port. Maven Central has Solr's embedded Jetty launcher, but not {@code bin/solr}. */
+final class SolrNode {
+    private SolrNode() {}
+
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        Class<?> runner = Class.forName("org.apache.solr.embedded.JettySolrRunner");
+        Object node = runner.getConstructor(String.class, String.class, int.class)
+                .newInstance(arguments[0], "/solr", Integer.parseInt(arguments[1]));
+        runner.getMethod("start").invoke(node);
+    }
+}
