@@ -34,7 +34,7 @@ class GuideMatrix {
                 for id in 1 2 3; do echo "server.$id=127.0.0.1:288$id:388$id;127.0.0.1:218$id"; done >> ../server$1.cfg
                 (matriarch server ../server$1.cfg > ../server$1.log 2>&1 &)
             }
-            ready() { until grep -qs 'serves clients' ../server$1.log; do sleep 0.1; done; }
+            ready() { until grep -Eqs 'serves clients|leads epoch' ../server$1.log; do sleep 0.1; done; }
             serve 1; serve 2; ready 1; ready 2; serve 3; ready 3""";
 
     @TempDir
@@ -94,7 +94,8 @@ class GuideMatrix {
     private void run(ChildProcess shell, GuidePage.Step step, SoftAssertions softly) throws IOException {
         Path output = Files.createTempFile(directory, "output", "");
         Path exit = Files.createTempFile(directory, "exit", "");
-        shell.input().write("{ " + step.command() + "\n} < /dev/null > '" + output + "' 2>&1; echo $? > '" + exit + "'\n");
+        shell.input()
+                .write("{ " + step.command() + "\n} < /dev/null > '" + output + "' 2>&1; echo $? > '" + exit + "'\n");
         shell.input().flush();
         await(step.command()).atMost(BOUND).until(() -> Files.size(exit) > 0 || !shell.isAlive());
         assertThat(shell.isAlive()).as(shell::output).isTrue();
@@ -104,7 +105,9 @@ class GuideMatrix {
         String printed = Files.readString(output);
         int exitCode = Integer.parseInt(Files.readString(exit).strip());
         if (exitCode != step.exitCode() || !step.matches(printed)) {
-            softly.fail("'%s' differs from the page. It exited with %d, and printed:%n%s", step.command(), exitCode, printed);
+            softly.fail(
+                    "'%s' differs from the page. It exited with %d, and printed:%n%s",
+                    step.command(), exitCode, printed);
         }
     }
 }

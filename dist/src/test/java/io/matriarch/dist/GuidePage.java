@@ -51,6 +51,8 @@ record GuidePage(String fixture, List<Step> steps) {
                     case "exit" -> exitCode = Integer.parseInt(marker.group(2));
                     default -> isTested = false;
                 }
+            } else if (line.equals("```bash")) {
+                steps.add(readScript(lines));
             } else if (line.startsWith("```")) {
                 if (isTested && line.equals("```console")) {
                     steps.addAll(readBlock(lines, exitCode));
@@ -60,6 +62,14 @@ record GuidePage(String fixture, List<Step> steps) {
             }
         }
         return new GuidePage(fixture, steps);
+    }
+
+    private static Step readScript(Iterator<String> lines) {
+        StringBuilder script = new StringBuilder("(set -e\n");
+        for (String line = lines.next(); !line.equals("```"); line = lines.next()) {
+            script.append(line).append('\n');
+        }
+        return new Step(script + ")", 0, List.of());
     }
 
     private static List<Step> readBlock(Iterator<String> lines, int exitCode) {

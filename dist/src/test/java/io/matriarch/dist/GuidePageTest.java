@@ -27,14 +27,16 @@ class GuidePageTest {
                 """);
 
         assertThat(page.steps())
-                .containsExactly(new GuidePage.Step("false", 1, List.of()), new GuidePage.Step("echo a", 0, List.of("a")));
+                .containsExactly(
+                        new GuidePage.Step("false", 1, List.of()), new GuidePage.Step("echo a", 0, List.of("a")));
     }
 
     @Test
     void numbersMayDiffer_butWordsAndTheirOrderMayNot() {
         GuidePage.Step step = new GuidePage.Step("", 0, List.of("Saved 0x1f in 20 ms.", "…", "Done: …"));
 
-        assertThat(step.matches("Saved  0x200000003 in 1.5 s.\nMore\nDone: all")).isTrue();
+        assertThat(step.matches("Saved  0x200000003 in 1.5 s.\nMore\nDone: all"))
+                .isTrue();
         assertThat(step.matches("Lost 0x1f in 20 ms.\nDone: all")).isFalse();
         assertThat(step.matches("Done: all\nSaved 0x1f in 20 ms.")).isFalse();
         assertThat(step.matches("Saved 0x1f in 20 ms.")).isFalse();
