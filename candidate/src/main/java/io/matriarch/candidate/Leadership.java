@@ -16,8 +16,8 @@ import org.apache.zookeeper.Op;
  *
  * <h2>Timing</h2>
  *
- * <p>T is the session timeout that the servers granted. Times count from when the last confirmation was <em>sent</em>. If the servers grant less
- * than was requested, the session reports a warning.
+ * <p>T is the session timeout that the servers granted. Times count from when the last confirmation was <em>sent</em>. If the servers grant
+ * less than was requested, the session reports a warning.
  *
  * <ul>
  *   <li>Every T/8, the leader confirms its leadership with a committed write. All leases of a session share that write.

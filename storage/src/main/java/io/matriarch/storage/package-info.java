@@ -12,8 +12,8 @@
  * data that was written without other members. {@code keeperMembers} lists the servers that support Keeper's operations. {@code pending}
  * and {@code incoming.*} are a change in progress, which the next start completes or deletes.
  *
- * <p>Source: docs/internals/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, {@code core.port} for
- * the effects that it performs, and {@code core.quorum} for the configuration that one effect carries.
+ * <p>Source: docs/internals/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, {@code
+ * core.port} for the effects that it performs, and {@code core.quorum} for the configuration that one effect carries.
  */
 @NullMarked
 package io.matriarch.storage;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of all settings (SURFACE-1.2 and SURFACE-1.3), which the other {@code *Keys} classes declare by subject. Parsing, {@code
- * --check}, spelling suggestions, the detection of mistyped protective settings and the tables in docs/reference/configuration.md derive from these
- * declarations. CONTRIBUTING.md describes how to add one.
+ * --check}, spelling suggestions, the detection of mistyped protective settings and the tables in docs/reference/configuration.md derive
+ * from these declarations. CONTRIBUTING.md describes how to add one.
  *
  * <p>The declarations are initialized during startup, so they are plain data and contain no lambdas.
  */

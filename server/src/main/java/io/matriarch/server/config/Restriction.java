@@ -4,8 +4,8 @@ import io.matriarch.server.internal.Internal;
 import java.util.Locale;
 
 /**
- * The limits and refusals that ZooKeeper lacks. Each has one row in docs/reference/compatibility.md and one result in {@code server --check}. Scripts
- * read the IDs, so do not rename a constant.
+ * The limits and refusals that ZooKeeper lacks. Each has one row in docs/reference/compatibility.md and one result in {@code server
+ * --check}. Scripts read the IDs, so do not rename a constant.
  *
  * @hidden
  */

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Compares the tables in docs/reference/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them. */
+/**
+ * Compares the tables in docs/reference/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them.
+ */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final String HEADER = "| key | default | description |\n| --- | --- | --- |\n";

@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Checks bounded liveness throughout a run: a {@link HealthyQuorum} has a leader and commits within a bound. The bound is a number of the
- * slowest round trips and fsyncs that actually occurred, plus the timeouts that the faults justify. docs/internals/testing.md has the formula.
+ * slowest round trips and fsyncs that actually occurred, plus the timeouts that the faults justify. docs/internals/testing.md has the
+ * formula.
  *
  * <p>The clock starts when the quorum stops committing. It restarts with each fault, and whenever a server joins or leaves the quorum.
  */

@@ -1,9 +1,9 @@
 package io.matriarch.sim.world;
 
 /**
- * A correct quorum oracle (docs/reference/configuration.md) for servers 1 and 2. It allows one server at a time to continue alone. It switches only
- * if that server is down and the other has everything that any client may have seen. Observers always get no, which makes them follow the
- * current leader.
+ * A correct quorum oracle (docs/reference/configuration.md) for servers 1 and 2. It allows one server at a time to continue alone. It
+ * switches only if that server is down and the other has everything that any client may have seen. Observers always get no, which makes
+ * them follow the current leader.
  */
 final class PerfectOracle {
     private final World world;

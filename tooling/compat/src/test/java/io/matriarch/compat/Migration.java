@@ -16,8 +16,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * docs/guide/migration.md, step by step: the servers of an ensemble become the other side's, one at a time, on the directories that they have, the
- * leader last; then back. Clients write all the while, with the sessions, ephemeral znodes and watches that they began with.
+ * docs/guide/migration.md, step by step: the servers of an ensemble become the other side's, one at a time, on the directories that they
+ * have, the leader last; then back. Clients write all the while, with the sessions, ephemeral znodes and watches that they began with.
  */
 final class Migration {
     /** Beyond initLimit: an Apache election can stall that long (ELECTION-6.3). */

@@ -4,7 +4,8 @@
  * replaces the input loop of its shell, skips a DNS lookup of its client, relocates Commons CLI and upgrades picocli's class files.
  * Start at {@link io.matriarch.lambdas.LambdaJar}.
  *
- * <p>Source: {@link java.lang.invoke.LambdaMetafactory}, and docs/internals/adr/0011-lambdas-are-classes-in-the-launchers-jar.md. May use: ASM.
+ * <p>Source: {@link java.lang.invoke.LambdaMetafactory}, and docs/internals/adr/0011-lambdas-are-classes-in-the-launchers-jar.md. May use:
+ * ASM.
  */
 @NullMarked
 package io.matriarch.lambdas;

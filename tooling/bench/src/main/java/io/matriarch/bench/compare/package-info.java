@@ -1,6 +1,6 @@
 /**
- * {@code matriarch bench compare}: measures small differences between two builds (docs/internals/benchmarks.md). {@code CompareRound} has the method,
- * and {@code Ratio} the statistics.
+ * {@code matriarch bench compare}: measures small differences between two builds (docs/internals/benchmarks.md). {@code CompareRound} has
+ * the method, and {@code Ratio} the statistics.
  */
 @NullMarked
 package io.matriarch.bench.compare;

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The disks of servers take long to force what was written, never finish, or fail, while clients ask and are judged (docs/guide/elections.md, A
- * silent leader). {@code -Dfaults.heartbeatMillis=N} sets both bounds of heartbeats.
+ * The disks of servers take long to force what was written, never finish, or fail, while clients ask and are judged
+ * (docs/guide/elections.md, A silent leader). {@code -Dfaults.heartbeatMillis=N} sets both bounds of heartbeats.
  */
 @Timeout(900)
 class ForceFaults {
