@@ -2,12 +2,14 @@ package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@VerifyTier
 class GuidePageTest {
     @Test
     void markersApplyToTheNextBlockOnly() {

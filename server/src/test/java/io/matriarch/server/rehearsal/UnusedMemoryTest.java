@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 
 @VerifyTier
 class UnusedMemoryTest {
+    private final AtomicReference<Object> root = new AtomicReference<>();
+
     @Test
     void aSmallServerFreesPromotedGarbage() {
-        AtomicReference<Object> root = new AtomicReference<>(new Object());
+        root.set(new Object());
         WeakReference<Object> promoted = new WeakReference<>(root.get());
         System.gc();
         root.set(null);
