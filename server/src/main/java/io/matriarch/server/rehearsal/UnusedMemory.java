@@ -18,6 +18,9 @@ final class UnusedMemory {
      */
     private static final long MAX_OBJECTS = 50_000;
 
+    /** The collection also moves the znodes' data. */
+    private static final long MAX_DATA_BYTES = 32L << 20;
+
     /** The JVM frees the compilers' pooled memory at this interval. */
     private static final long COMPILER_POOL_MILLIS = 5_000;
 
@@ -25,7 +28,8 @@ final class UnusedMemory {
 
     /** Blocks for a few seconds. */
     static void release(PeerStatus server) throws InterruptedException {
-        shrinkHeap((long) server.nodeCount() + server.watchCount() + server.sessionCount());
+        shrinkHeap(
+                (long) server.nodeCount() + server.watchCount() + server.sessionCount(), server.approximateDataBytes());
         TimeUnit.MILLISECONDS.sleep(COMPILER_POOL_MILLIS);
         try {
             ManagementFactory.getPlatformMBeanServer()
@@ -39,9 +43,12 @@ final class UnusedMemory {
         }
     }
 
-    static void shrinkHeap(long objects) {
-        if (objects <= MAX_OBJECTS) {
+    /** Returns whether the server is small enough for a collection. */
+    static boolean shrinkHeap(long objects, long dataBytes) {
+        boolean isSmall = objects <= MAX_OBJECTS && dataBytes <= MAX_DATA_BYTES;
+        if (isSmall) {
             System.gc();
         }
+        return isSmall;
     }
 }

@@ -18,8 +18,14 @@ class UnusedMemoryTest {
         System.gc();
         root.set(null);
 
-        UnusedMemory.shrinkHeap(1_000);
+        UnusedMemory.shrinkHeap(1_000, 100_000);
 
         assertThat(promoted.get()).isNull();
+    }
+
+    @Test
+    void aServerWithManyOrLargeZnodesIsNotPaused() {
+        assertThat(UnusedMemory.shrinkHeap(1_000_000, 100_000)).isFalse();
+        assertThat(UnusedMemory.shrinkHeap(2_000, 2_000L << 20)).isFalse();
     }
 }
