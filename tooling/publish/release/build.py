@@ -20,12 +20,12 @@ def export(inputs: Inputs, source: Path) -> None:
     archive = source.with_suffix(".tar")
     git("-c", "core.autocrlf=false", "-c", "tar.umask=022", "archive", "--output", archive, inputs.commit)
     run("tar", "-xf", archive, "-C", source)
-    snapshot = ElementTree.parse(source / "pom.xml").findtext("{*}version", "")
-    if not snapshot.endswith("-SNAPSHOT"):
-        raise ReleaseError(f"pom.xml has the version {snapshot}. Commit only snapshot versions; the release sets its own.")
+    committed = ElementTree.parse(source / "pom.xml").findtext("{*}version", "")
+    # Only Matriarch's coordinates change. The same digits can be a dependency's version, or name a release in the changelog.
+    coordinates = re.compile(rb"(<artifactId>matriarch[\w-]*</artifactId>\s*<version>)" + re.escape(committed.encode()) + b"<")
     for file in files_in(source).values():
         if file.name == "pom.xml" or file.suffix == ".md":
-            file.write_bytes(file.read_bytes().replace(snapshot.encode(), inputs.version.encode()))
+            file.write_bytes(coordinates.sub(rb"\g<1>" + inputs.version.encode() + b"<", file.read_bytes()))
     name, email = MAINTAINER.findall(inputs.maintainer)[0]
     properties = {
         "project.build.outputTimestamp": inputs.timestamp,

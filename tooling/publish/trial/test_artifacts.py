@@ -114,7 +114,7 @@ class ArtifactsTest(unittest.TestCase):
         environment["MAVEN_OPTS"] = "-XX:TieredStopAtLevel=1"
         for module in modules:
             pom = shutil.copytree(ROOT / module, directory / module, ignore=shutil.ignore_patterns("target")) / "pom.xml"
-            pom.write_text(re.sub(r"[\d.]+-SNAPSHOT", VERSION, pom.read_text()))
+            pom.write_text(re.sub(r"(<artifactId>matriarch[\w-]*</artifactId>\s*<version>)[^<]+", rf"\g<1>{VERSION}", pom.read_text()))
             log = run("mvn", "-B", "-ntp", "-s", settings, f"-Dmaven.repo.local={directory}/local", "-f", pom, "test", env=environment)
             self.assertRegex(log, r"Tests run: [1-9]\d*, Failures: 0, Errors: 0, Skipped: 0\n")
         jars = {Path(name).name for name in server.reads if name.endswith(".jar")}
