@@ -1,5 +1,6 @@
 #!/bin/bash
 # try.sh [WORD...]: tests the chart on a real Kubernetes control plane, with real servers in its pods. WORDs select tests by name.
+# The tests update, scale, break and recover a release. They fail if writes stop while a pod is replaced.
 # src/trial has the tests, and a model of the kubelet. Everything runs in private namespaces without a route to the outside.
 # Takes about 25 minutes and requires root, Python 3.9, and a Java runtime below /usr.
 #

@@ -1,4 +1,5 @@
 // Starts real servers and a console, runs console.mjs against it, and stops all processes.
+// The trials open the views in Chromium, check their layout, and save screenshots.
 //
 //     node --experimental-websocket console/src/trial/ensembles.mjs PICTURES [TRIAL…]
 //

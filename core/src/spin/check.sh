@@ -4,6 +4,18 @@
 #   check.sh [three] [five] [mutations]    runs these groups; all of them by default
 #   check.sh -DN=3 -DCRASHES=2 ...         runs one search with these bounds; election.pml lists them
 #
+#   servers  bounds                                                  states
+#   3        no fault                                                10,649
+#   3        one crash                                               74,949
+#   3        one crash with a restart                             1,745,297
+#   3        one timer that fires early                             375,021
+#   3        one transfer                                           649,859
+#   3        one transfer and one crash; equal logs                 265,675
+#   5        one server is down                                     773,141
+#   5        one server is down and another crashes; equal logs     197,831
+#
+# Unless the logs are equal, any subset of the servers starts with one more write.
+#
 # MEMORY_MB (default 3000) limits each search. A search that exceeds a limit fails, so every "ok" is exhaustive within its bounds.
 # Exit code: 0 if all results are as expected, 1 if not, 2 if a tool is missing or an argument is invalid.
 set -u

@@ -4,6 +4,7 @@
 # ZOOKEEPER_HOME has bin and lib of ZooKeeper 3.9. Each seed chooses a configuration, variables, a working directory and arguments. The
 # comparison covers both streams, exit codes, files and JVM options. "Deliberate" marks the differences that
 # docs/reference/packages.md and the headers of the scripts list.
+# COUNT is 100 by default.
 # Requires root on Linux. Runs with private mount, process and network namespaces.
 set -u
 if [ "${1:-}" != --inside ]; then

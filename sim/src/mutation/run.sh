@@ -13,6 +13,10 @@
 #
 # The results are in DIR/results.tsv and DIR/survivors/results.tsv. A run resumes with its original options.
 # Exit code: 0 if the run is complete, 1 if it failed, 2 if an argument is invalid.
+#
+# A first pass records which tests of core, storage and sim, and which of the simulator's seeds 1 to 200, reach each mutant. Those then run
+# against the mutant, cheapest first, for up to 10 CPU seconds. A failure or a timeout kills it. Tests that plant defects and the tests of
+# other modules do not run.
 set -eu
 
 case "${1:--}" in

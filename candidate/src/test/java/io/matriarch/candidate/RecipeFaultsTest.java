@@ -35,6 +35,11 @@ import org.junit.jupiter.api.parallel.Isolated;
  *
  * <p>{@code -Dfaults.seed} and {@code -Dfaults.combinations} choose the combinations. {@code -Dfaults.recipe=LOCK} and
  * {@code -Dfaults.plan=LOSE_REPLY@3,HANG@1} repeat one trial. The seed fixes the plan, but not the scheduling of threads.
+ *
+ * <p>A failure prints the options that repeat it. A step number can refer to a neighboring request in the next run.
+ *
+ * <p>The scenario runs against a ZooKeeper server, with one session behind a proxy. For each request of that session, one trial loses the
+ * request, one loses the reply, two expire the session and one interrupts the caller. For each callback, one trial throws and one hangs.
  */
 @Isolated("collects uncaught exceptions and runs its own trials concurrently")
 @ReleaseTier

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Swaps generated installations with the commands that {@code adopt} prints. Each has one defect at first, which must block the migration.
  * Without the defect it must be approved, and the swapped server must join two ZooKeeper servers and behave as before.
+ *
+ * <p>The release check generates 32 installations.
  */
 class AdoptionMatrix {
     private static final Duration BOUND = Duration.ofMinutes(3);

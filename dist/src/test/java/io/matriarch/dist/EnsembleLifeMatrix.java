@@ -28,7 +28,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code init}, {@code deploy}, {@code app}, {@code certs} and {@code member} from the tarball, with loopback addresses as hosts. */
+/**
+ * Runs {@code init}, {@code deploy}, {@code app}, {@code certs} and {@code member} from the tarball, with loopback addresses as hosts.
+ *
+ * <p>It rotates certificates, and interrupts and repeats the commands.
+ */
 @EnabledOnOs(OS.LINUX)
 class EnsembleLifeMatrix {
     private static final Duration BOUND = Duration.ofMinutes(5);

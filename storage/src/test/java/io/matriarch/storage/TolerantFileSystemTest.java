@@ -21,7 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Storage on a volume that fails every optional operation. */
+/**
+ * Storage on a volume that fails every optional operation.
+ *
+ * <p>An unsupported file operation gives a warning, and an I/O error is fatal.
+ */
 class TolerantFileSystemTest {
     private final List<String> warnings = new ArrayList<>();
 

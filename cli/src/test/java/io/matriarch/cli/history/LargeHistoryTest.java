@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Lists a history in a new JVM with the heap of one server. {@code -Dmatriarch.history.transactions=1000000} runs the documented size, on a
  * tree with as many znodes.
+ *
+ * <p>It prints the time to find a deletion among that many transactions.
  */
 @VerifyTier
 class LargeHistoryTest {

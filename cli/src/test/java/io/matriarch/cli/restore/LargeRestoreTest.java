@@ -17,7 +17,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures a subtree restore in a new JVM. {@code -Dmatriarch.restore.znodes=1000000} runs the documented size. */
+/**
+ * Measures a subtree restore in a new JVM. {@code -Dmatriarch.restore.znodes=1000000} runs the documented size.
+ *
+ * <p>It prints the time to restore 1,000 znodes from that many znodes and transactions.
+ */
 @SuppressWarnings("try") // ZooKeeper.close can be interrupted
 @VerifyTier
 class LargeRestoreTest {

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks with generated values that the shell stores what was typed, or reports why it does not. */
+/**
+ * Checks with generated values that the shell stores what was typed, or reports why it does not.
+ *
+ * <p>{@code -Dshell.seed} and {@code -Dshell.values} choose the values.
+ */
 @Matriarch
 @VerifyTier
 class ShellValuesTest {

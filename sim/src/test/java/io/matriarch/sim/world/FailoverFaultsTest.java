@@ -17,8 +17,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Injects every {@link FailoverFault} at every message of a failover, with the default timeouts. See "Faults during a failover" in
- * docs/internals/testing.md. {@code -Dmatriarch.seeds=N} runs all setups with N seeds.
+ * Injects every {@link FailoverFault} at every message of a failover, including those that open connections, with the default timeouts.
+ * "Faults during a failover" in docs/internals/testing.md has the bounds.
+ *
+ * <ul>
+ *   <li>Reset: The connection breaks, the messages in flight are lost, and both sides notice.
+ *   <li>Loss: A quorum connection drops everything from this message on, and neither side notices. An election connection drops one
+ *       notification. A SYN is retransmitted after 1 s.
+ *   <li>Delay: The message and those behind it are 0.2, 0.8 or 3 s late. This is also the effect of a lost TCP segment.
+ *   <li>Second crash: A server is killed or powered off. One of three servers restarts after 100 ms, because no quorum is left.
+ * </ul>
+ *
+ * <p>By default, it runs three setups. {@code -Dmatriarch.seeds=N} runs all eight with N seeds: three and five servers, a killed or
+ * powered-off leader, with and without writers.
  */
 @ReleaseTier
 class FailoverFaultsTest {

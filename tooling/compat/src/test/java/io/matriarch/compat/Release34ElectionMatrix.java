@@ -16,7 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who wins among ours and servers of ZooKeeper 3.4.14 that vote in datagrams (ELECTION-9). {@link Release34Matrix} says how to run it. */
+/**
+ * Who wins among ours and servers of ZooKeeper 3.4.14 that vote in datagrams (ELECTION-9). {@link Release34Matrix} says how to run it.
+ *
+ * <p>The expected server must be elected, by id and by epoch.
+ */
 @Timeout(300)
 class Release34ElectionMatrix {
     @RegisterExtension

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Ours beside servers of ZooKeeper 3.4.14, each on a host of its own, with an ear on the votes between them (ELECTION-9). Skipped where
  * network namespaces are not permitted.
+ *
+ * <p>Elections must work with lost, duplicated and delayed votes. {@code electionAlg=2} requires separate hosts, so the test needs root.
  */
 @Timeout(900)
 class Release34HostsMatrix {

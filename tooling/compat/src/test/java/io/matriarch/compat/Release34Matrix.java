@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * One server of ours beside two of ZooKeeper 3.4.14, whichever election they hold (ELECTION-9, ZAB-19). Algorithm 2 needs a host for
  * each server. Runs under the Maven profile {@code matrix} only. Servers of 3.4 take datagrams at every address of the machine: run it
  * in a network namespace where others can send any.
+ *
+ * <p>No write may be lost while each server is killed, and while each is replaced by Matriarch.
  */
 @Timeout(300)
 class Release34Matrix {

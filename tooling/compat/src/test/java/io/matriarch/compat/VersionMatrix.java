@@ -32,6 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every release of Apache's that we claim to live with, as members beside ours and on our directories. Runs under the Maven profile
  * {@code matrix} only, which copies the releases to {@code target/apache/VERSION}; {@code -Dmatrix.versions=3.6.4,3.7.2} chooses some, and
  * with {@code -Dmatrix.mixes=false} no ensemble has two of them. The table is in {@code target/version-matrix.txt}.
+ *
+ * <p>A digest mismatch in any log fails a case, unless a ZooKeeper learner reports it while it synchronizes from a ZooKeeper leader's fuzzy
+ * snapshot.
  */
 @Timeout(900) // each wait in it has a bound of its own; this is for a machine that has much else to do
 class VersionMatrix {

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs random Keeper operations on one server, and their equivalents in standard requests on a server without the extensions. Responses,
  * watch events and trees must be equal. The first server gets its writes in batches, so that it prepares them against pending changes.
+ *
+ * <p>{@code -Dmatriarch.seeds=N} runs it longer.
  */
 class KeeperEquivalenceTest {
     private static final int SEEDS = Integer.getInteger("matriarch.seeds", 60);

@@ -2,7 +2,21 @@ package io.matriarch.core.zab.identity;
 
 import java.util.Arrays;
 
-/** The properties. They read the logs and what has really happened, and never a verdict, an ID or a stored admission. */
+/**
+ * The properties. They read the logs and what has really happened, and never a verdict, an ID or a stored admission.
+ *
+ * <ul>
+ *   <li>A leader has every acknowledged write of its history. Exceptions: The gap: a voter lost the write with its disk, and neither its
+ *       quorum nor a voter that it hears knows of that disk. Such a voter and empty servers can also found a new ensemble. Sessions of a
+ *       discarded history without znodes. A write whose only copy was on a lost disk.
+ *   <li>No server gives up an acknowledged znode. It stays out and reports the conflict.
+ *   <li>A synchronized learner has the leader's log.
+ *   <li>A majority that provably has every write elects a leader, and members can join it. Exceptions: A replacement disk was taken for a
+ *       first one, and the servers know of both. After a crash during a change of ID, a new voter may wait like one that lost its disk.
+ * </ul>
+ *
+ * <p>A disk from an old VM snapshot is outside the fault model, and one test shows that it can lose a write.
+ */
 final class GroundTruth {
     enum Property {
         /** A leader has every acknowledged write of its history, apart from the gap. */

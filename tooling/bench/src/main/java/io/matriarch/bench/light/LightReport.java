@@ -15,7 +15,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Formats the results of the light workload as tables and as JSON (docs/internals/benchmarks.md). */
+/**
+ * Formats the results of the light workload as tables and as JSON (docs/internals/benchmarks.md).
+ *
+ * <p>The JSON fields are:
+ *
+ * <ul>
+ *   <li>{@code light}: if the light workload ran: {@code warmUpMillis}, {@code durationMillis}, {@code confidence}, {@code etcdVersion},
+ *       {@code base}, {@code notes[]}, {@code results[]}
+ *   <li>{@code light.results[]}: {@code workload}, {@code metric}, {@code unit}, and for each measured system {@code matriarch},
+ *       {@code apache}, {@code etcd} or {@code base}
+ *   <li>{@code light.results[].apache} etc.: {@code median}, {@code values[]}, Matriarch's {@code ratio} to this system, and its interval
+ *       {@code low}, {@code high}
+ * </ul>
+ */
 final class LightReport {
     private final List<List<LightSubject>> groups;
     private final Map<Series, Map<Integer, Double>> valuesByRound = new HashMap<>();

@@ -30,7 +30,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs ClickHouse's client against servers with {@code matriarch.keeper.enabled}, and prints the operations that it sent. */
+/**
+ * Runs ClickHouse's client against servers with {@code matriarch.keeper.enabled}, and prints the operations that it sent.
+ *
+ * <p>It kills the leader of three servers during inserts, checks the acknowledged rows, and compares the tree that ZooKeeper reads from the
+ * same files. It also follows the migration steps of docs/reference/packages.md, and tries the unsupported handshakes.
+ *
+ * <p>{@code -Dmatriarch.chdb=DIR} names the npm prefix of {@code chdb}, and {@code -Dfaults.kills=N} sets the number of leader kills.
+ */
 @Timeout(900)
 class ClickHouseMatrix {
     @RegisterExtension

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * A sample of the 4,096 combinations of three servers and four corrupted records, on real processes of Matriarch and of ZooKeeper.
  * {@code -Dfaults.combinations=N} sets its size and {@code -Dfaults.seed=N} draws it. The simulator runs all combinations.
+ *
+ * <p>The default is 100 combinations. Both implementations run the same ones.
  */
 @Timeout(7_200)
 class CorruptRecordFaults {

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * A thousand elections in a row ({@code -Dfaults.elections=N} for more), and memory, threads and descriptors stay flat: what servers hold
  * is bounded, whatever they went through.
+ *
+ * <p>The leader is repeatedly killed or partitioned.
  */
 @Timeout(3_600)
 class ElectionFaults {

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Server 1 is recovered, and servers 2 and 3 return at their old addresses with a newer history and, if the membership is dynamic, a newer
  * configuration (ZAB-20). An ensemble with a ZooKeeper voter has no ensemble ID.
+ *
+ * <p>The returning servers are Matriarch or ZooKeeper. Neither side's data may be overwritten.
  */
 @Timeout(600)
 class FormerMemberFaults {

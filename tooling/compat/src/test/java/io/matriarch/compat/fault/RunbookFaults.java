@@ -31,7 +31,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Causes each disaster on three server processes, executes its {@link Runbook}, and checks the data. */
+/**
+ * Causes each disaster on three server processes, executes its {@link Runbook}, and checks the data.
+ *
+ * <p>The commands run as written, interrupted and repeated ({@code -Dmatriarch.seed}), and on a healthy ensemble.
+ */
 @Timeout(600)
 class RunbookFaults {
     private static final int LARGE_BYTES = 100_000;

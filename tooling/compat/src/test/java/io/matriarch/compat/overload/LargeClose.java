@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * The end of a session that owns the whole filling. One transaction deletes its ephemeral znodes. It may block the bystanders beyond the
  * latency bound, but then no longer than on ZooKeeper.
  *
+ * <p>There can be several hundred thousand such znodes. The generator closes that session alone. If bystanders wait more than 2 s, it at
+ * once repeats the transaction on ZooKeeper, with the same number of znodes, a 1 GB heap and a higher {@code jute.maxbuffer}. The seed
+ * fails if Matriarch blocked for longer. It is {@code STARVED} if ZooKeeper does not complete the transaction. This comparison needs no
+ * {@code --control}.
+ *
  * @param blockedMillis the bystanders' highest latency during the transaction
  * @param control the same transaction on ZooKeeper; null if it was not run
  */

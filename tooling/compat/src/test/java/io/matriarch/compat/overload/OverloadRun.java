@@ -14,7 +14,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** The command line of the overload generator. */
+/**
+ * The command line of the overload generator.
+ *
+ * <p>A control is a run of the same seeds on ZooKeeper. It stays valid until the generator changes. It skips the seeds that write until the
+ * tree is full, because ZooKeeper has no such limit and dies. The summary lists the seeds that still need a control. It also counts the
+ * limits that clients observed and that servers logged. Servers suppress repeated warnings, so the logged counts are lower bounds.
+ *
+ * <p>Each seed's line shows the CPU time of the servers and of the generator, the bystanders' highest latency, the generator's longest
+ * scheduling stall, and the CPU share of other processes. If the last two can explain a latency above 2 s, the seed is {@code STARVED}: run
+ * it on an idle machine.
+ *
+ * <p>{@code --dir} holds {@code results.jsonl}, and the servers' log for each seed with a finding. Parallel runs need separate directories.
+ * A tmpfs is fastest, and needs 1.5 GB per server. A seed does not fix the scheduling of threads. Servers are reused until a seed is
+ * aborted, so include the preceding seeds if a failure does not repeat. To see what filled a heap, add
+ * {@code --jvm-flags '-Xlog:gc+classhisto*=trace:file=heap-%p.txt'}.
+ */
 public final class OverloadRun {
     private static final String USAGE = """
             Usage: OverloadRun matriarch|zookeeper|show|report [OPTION VALUE]...

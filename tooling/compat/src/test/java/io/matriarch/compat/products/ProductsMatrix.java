@@ -15,7 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kills the ensemble's leader and then a product's own leader, and checks that the product keeps every acknowledged record. */
+/**
+ * Kills the ensemble's leader and then a product's own leader, and checks that the product keeps every acknowledged record.
+ *
+ * <p>That leader is the controller, shard leader or active NameNode. The product must fail over, accept new writes and return all
+ * acknowledged data.
+ */
 @Timeout(900)
 class ProductsMatrix {
     @RegisterExtension

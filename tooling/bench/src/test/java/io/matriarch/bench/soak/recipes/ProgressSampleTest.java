@@ -12,7 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A seeded sample of {@code bin/matriarch soak recipes}, on real servers. {@code -Dmatriarch.seed=N} chooses another. */
+/**
+ * A seeded sample of {@code bin/matriarch soak recipes}, on real servers. {@code -Dmatriarch.seed=N} chooses another.
+ *
+ * <p>It runs {@code outage-2}, another fault of the whole ensemble and a fault of a minority. If a case is inconclusive, the test is
+ * reported as skipped.
+ */
 @Timeout(600)
 @ReleaseTier
 class ProgressSampleTest {
