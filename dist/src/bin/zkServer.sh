@@ -1,7 +1,10 @@
 #!/bin/sh
 # Starts, stops and queries a server. Arguments, variables and output are compatible with ZooKeeper's zkServer.sh.
 #
-# Deviation: besides the differences from ZooKeeper 3.9 in docs/reference/packages.md, there are these:
+# Deviation: the scripts differ from those of ZooKeeper 3.9 as follows:
+# - start returns when clients can connect, or after 60 s, and stop when the process has exited. ZooKeeper's report success after 1 s.
+# - An unknown command, a failed stop and a failed deletion in zkCleanup.sh exit with an error.
+# - There is no JMX agent on a random port, and no heap dump when out of memory, unless you set them in SERVER_JVMFLAGS.
 # - A failed start prints the end of the log, and removes the PID file. A PID file that names another program is treated as stale.
 # - Without a logback.xml, start logs to a rolling .log file, not to the .out file. JMXLOG4J has no effect.
 # - On Linux, a relative dataDir or ZOOPIDFILE refers to the running server's directory, unless the current one has dataDir/myid.

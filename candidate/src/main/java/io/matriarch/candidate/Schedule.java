@@ -29,7 +29,12 @@ public interface Schedule {
 
     /**
      * Returns the schedule of a crontab(5) expression: five fields (minute, hour, day of month, month, day of week), or a macro such as
-     * {@code @daily}. A range of days may end on Sunday, as in {@code sat-sun}.
+     * {@code @daily}. A range of days may end on Sunday, as in {@code sat-sun}. No other range wraps around.
+     *
+     * <p>A field is a comma-separated list of {@code *}, values, ranges ({@code 9-17}) and steps (<code>*&#47;5</code>, {@code 9-17/2}).
+     * If neither day field starts with {@code *}, a date has to match only one of them.
+     * The macros are {@code @hourly}, {@code @daily}, {@code @midnight}, {@code @weekly}, {@code @monthly}, {@code @yearly} and
+     * {@code @annually}.
      *
      * <p>Daylight saving changes are handled as by cron(8). If the minute or the hour starts with {@code *}, the schedule follows the
      * clock: skipped times are not due, and repeated times are due twice. Otherwise, skipped times are due once, at the moment of the

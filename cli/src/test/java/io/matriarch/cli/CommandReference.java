@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Renders the summary, exit codes and arguments in the help texts of commands as Markdown. */
+/** Renders the summary, synopsis and exit codes of each command as Markdown. The descriptions of its own options stay in its help. */
 final class CommandReference {
     private static final int WIDTH = 140;
     private static final Pattern EXIT_CODES = Pattern.compile("Exit (?:codes?|status):.*");
@@ -22,6 +22,15 @@ final class CommandReference {
     /** The page states these codes once, under "Exit codes". */
     private static final String USUAL_EXIT_CODES =
             "Exit codes: 0 on success, 1 if a step failed or was refused, 2 for invalid arguments.";
+
+    /** A synopsis has {@code [CONNECTION]} for these options. */
+    private static final Set<String> CONNECTION = Set.of("--auth", "--client-configuration", "--context");
+
+    /** Commands for contributors, which get only a line. */
+    private static final Set<String> CONTRIBUTOR_COMMANDS = Set.of("simulate", "bench", "soak", "build");
+
+    /** Joins an option and its value, so that no line break separates them. */
+    private static final char NO_BREAK = '\u00a0';
 
     private final List<CommandSpec> commands;
     private final Set<String> commonNames;
@@ -46,16 +55,16 @@ final class CommandReference {
         StringBuilder page = new StringBuilder("## Common options\n\n").append(String.join("", common));
         StringBuilder others = new StringBuilder();
         for (CommandSpec command : commands) {
-            if (arguments(command).isEmpty()) {
-                others.append(item(name(command), command.usageMessage().description()));
+            if (arguments(command).isEmpty() || CONTRIBUTOR_COMMANDS.contains(name(command))) {
+                others.append(item(name(command), command.usageMessage().description()[0]));
             } else {
-                page.append(section(command, common));
+                page.append(section(command));
             }
         }
         return page + (others.isEmpty() ? "" : "\n## Other commands\n\n" + others);
     }
 
-    /** A command that describes a common option differently keeps its own item. */
+    /** Returns the description that most commands give for an option. */
     private String mostFrequentItem(String option) {
         List<String> items = commands.stream()
                 .filter(command -> command.optionsMap().containsKey(option))
@@ -67,26 +76,47 @@ final class CommandReference {
                 .orElseThrow(() -> new IllegalArgumentException("No command has the common option " + option));
     }
 
-    private static String section(CommandSpec command, List<String> common) {
+    private static String section(CommandSpec command) {
         String[] description = command.usageMessage().description();
-        List<String> sentences = new ArrayList<>(List.of(markdown(description[0])));
+        List<String> sentences = new ArrayList<>(List.of(firstSentence(description[0])));
         Arrays.stream(description).skip(1).flatMap(CommandReference::exitCodes).forEach(sentences::add);
-        List<String> accepted = new ArrayList<>();
-        StringBuilder own = new StringBuilder();
+        return "\n## " + name(command) + "\n\n" + wrap(String.join(" ", sentences), "") + "\n" + synopsis(command);
+    }
+
+    private static String firstSentence(String help) {
+        return markdown(help).split("(?<=\\.) (?=[A-Z])", 2)[0];
+    }
+
+    private static String synopsis(CommandSpec command) {
+        boolean connects = command.optionsMap().keySet().containsAll(CONNECTION);
+        List<String> words = new ArrayList<>(List.of(name(command)));
+        if (connects) {
+            words.add("[CONNECTION]");
+        }
         for (ArgSpec argument : arguments(command)) {
-            if (argument instanceof OptionSpec option && common.contains(item(option))) {
-                accepted.add("`" + option.longestName() + "`");
-            } else {
-                // The common item for --servers has the syntax.
-                String text = item(argument).replace(" as HOST[:PORT], separated by commas", "");
-                own.append(wrap(text.strip(), "  "));
+            if (!(connects && argument instanceof OptionSpec option && CONNECTION.contains(option.longestName()))) {
+                words.add(usage(argument).replace(' ', NO_BREAK));
             }
         }
-        if (!accepted.isEmpty()) {
-            sentences.add(accepted.stream().sorted().collect(Collectors.joining(", ", "Common options: ", ".")));
+        return wrap(String.valueOf(NO_BREAK).repeat(4) + String.join(" ", words), "        ")
+                .replace(NO_BREAK, ' ');
+    }
+
+    /** Some commands check a required argument themselves, and only its description says that it is required. */
+    private static String usage(ArgSpec argument) {
+        boolean isRequired =
+                argument.required() || String.join(" ", argument.description()).startsWith("Required.");
+        String text = argument instanceof OptionSpec option
+                ? String.join("|", option.names()) + value(option)
+                : argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+        return isRequired ? text : "[" + text + "]";
+    }
+
+    private static String value(OptionSpec option) {
+        if (option.arity().max() == 0) {
+            return "";
         }
-        return "\n## " + name(command) + "\n\n" + wrap(String.join(" ", sentences), "")
-                + (own.isEmpty() ? "" : "\n" + own);
+        return option.arity().min() == 0 ? " [" + option.paramLabel() + "]" : " " + option.paramLabel();
     }
 
     /** A paragraph that starts with an option has the exit codes of only that option. */
@@ -106,18 +136,13 @@ final class CommandReference {
     private static List<ArgSpec> arguments(CommandSpec command) {
         Stream<OptionSpec> options =
                 command.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp());
-        return Stream.<ArgSpec>concat(command.positionalParameters().stream(), options)
+        return Stream.<ArgSpec>concat(options, command.positionalParameters().stream())
                 .filter(argument -> !argument.hidden())
                 .toList();
     }
 
-    private static String item(ArgSpec argument) {
-        String value = argument.arity().min() == 0 ? "[" + argument.paramLabel() + "]" : argument.paramLabel();
-        if (argument instanceof OptionSpec option) {
-            String syntax = String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + value);
-            return item(syntax, option.required() ? "Required." : "", String.join(" ", option.description()));
-        }
-        return item(value + (argument.isMultiValue() ? "..." : ""), argument.description());
+    private static String item(OptionSpec option) {
+        return item(String.join(", ", option.names()) + value(option), option.description());
     }
 
     private static String item(String syntax, String... description) {

@@ -18,20 +18,8 @@ class CommandReferenceTest {
             "<!-- CommandReferenceTest generates the rest of this page from the help texts. -->\n\n";
     private static final String REGENERATE =
             "mvn test -pl cli -am -Dtest=CommandReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.rewrite=true";
-    private static final Set<String> COMMON_OPTIONS = Set.of(
-            "--acl",
-            "--auth",
-            "--client-configuration",
-            "--config",
-            "--context",
-            "--dir",
-            "--json",
-            "--package",
-            "--plain",
-            "--servers",
-            "--ssh",
-            "--timeout",
-            "--wait");
+    private static final Set<String> COMMON_OPTIONS =
+            Set.of("--auth", "--client-configuration", "--config", "--context", "--servers");
 
     @Test
     void pageMatchesTheHelpTexts() throws IOException {

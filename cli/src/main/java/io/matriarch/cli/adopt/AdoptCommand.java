@@ -36,6 +36,33 @@ import picocli.CommandLine.Spec;
         footer = {
             "  matriarch adopt /opt/zookeeper",
             "  matriarch adopt --json /etc/zookeeper",
+            "%nContainers:",
+            "DIR can be /opt/bitnami/zookeeper, or a directory with the official image's environment file"
+                    + " and the volumes data and datalog. For a container, the command only checks the files.",
+            "%nTrial start:",
+            "The migration is blocked if the trial start fails, or if its settings differ from those of the"
+                    + " running ZooKeeper. That includes settings that ZooKeeper ignores, such as"
+                    + " -Dzookeeper.sslQuorum, or enforceQuota before 3.7. The trial leaves out JMX, agents, log files"
+                    + " and a systemd unit's sandbox.",
+            "%nThe trial executes zookeeper-env.sh and java.env, as zkServer.sh status does. Run as root,"
+                    + " adopt first switches to the server's user with setpriv. If that user is root or the server is"
+                    + " stopped, it refuses scripts and libraries that another user can change. It cannot check the"
+                    + " files that those scripts call in turn.",
+            "%nResults:",
+            "adopt and server --check print no passwords. They test the volume with temporary files in the"
+                    + " data directories. With --full, both list one of these results for each limit that ZooKeeper"
+                    + " lacks:",
+            "- refused: The server would not start. Both commands fail.",
+            "- exceeded: The server would start, but reject work that ZooKeeper accepts. adopt fails, and"
+                    + " server --check warns.",
+            "- warning: The limit is 80 percent used, or may affect some clients.",
+            "- unknown: The result depends on clients or other servers, or the test could not run.",
+            "- passed: The present configuration and data are within the limit.",
+            "%nIn JSON, each element of limits has id, status, used, limit and details. Sizes are in bytes.",
+            "%nThe report names the heap that it assumes, and --heap tests another size. With --servers,"
+                    + " the commands also compare the connections, watches, ephemeral znodes, releases, and longest"
+                    + " fsync or JVM pause of those servers with the limits. All but connections and releases require"
+                    + " mntr in 4lw.commands.whitelist."
         })
 public final class AdoptCommand implements Callable<Integer> {
     private final Path root;

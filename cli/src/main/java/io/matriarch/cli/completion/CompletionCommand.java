@@ -25,7 +25,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "  source <(matriarch completion bash)    in ~/.bashrc",
             "  source <(matriarch completion zsh)     in ~/.zshrc, after compinit",
-            "  matriarch completion fish | source     in ~/.config/fish/config.fish"
+            "  matriarch completion fish | source     in ~/.config/fish/config.fish",
+            "%nTab completion in bash needs version 4, and on Debian the package bash-completion. The"
+                    + " copies in the tarball's completions directory load faster than the command, and stay valid"
+                    + " after an upgrade. Type --servers or --context before a znode path. With"
+                    + " MATRIARCH_COMPLETION_TIMEOUT=0s, completion never connects."
         })
 public final class CompletionCommand implements Callable<Integer> {
     enum Dialect {

@@ -21,7 +21,16 @@ import picocli.CommandLine.Mixin;
             ProvisionCommand.EXIT_CODES
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  matriarch deploy", "  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb"})
+        footer = {
+            "  matriarch deploy",
+            "  matriarch deploy --ssh 'ssh -l ops' --package matriarch.deb",
+            "%ndeploy --package FILE.deb installs the Debian package and Java. It replaces the package's"
+                    + " standalone server, unless that has znodes. A host that has Matriarch already keeps its"
+                    + " version.",
+            "%nWithout ssh, copy ensemble/hosts/HOST to each host in your own way, and run ./setup in it."
+                    + " Then run matriarch deploy --ssh none, which waits for the servers and protects the root. Later"
+                    + " commands then say what to copy, and wait for it."
+        })
 public final class DeployCommand extends DirectoryCommand.Only {
     @Mixin
     private TransportOptions transport = new TransportOptions();

@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  matriarch init zk1.example.com zk2.example.com zk3.example.com",
             "  matriarch init --set dataLogDir=/mnt/log 10.0.0.1 10.0.0.2 10.0.0.3",
-            "  matriarch init 127.0.0.1 127.0.0.2 127.0.0.3"
+            "  matriarch init 127.0.0.1 127.0.0.2 127.0.0.3",
+            "%ninit --prefix DIR keeps all files in one directory of the login user, without root or"
+                    + " systemd. init --plaintext omits TLS, and uses port 2181. The administrator and the"
+                    + " applications then have passwords, and anonymous clients can create znodes below /."
         })
 public final class InitCommand extends ProvisionCommand {
     @Parameters(

@@ -45,6 +45,10 @@ import picocli.CommandLine.Spec;
             "  matriarch recover zoo.cfg /mnt/zk2             compare with a saved dataDir",
             "  matriarch recover zoo.cfg --servers zk4:2181   or with a running server",
             "  matriarch recover zoo.cfg --yes",
+            "%nrecover makes the survivor the only member. It removes groups, weights, observers and"
+                    + " oraclePath, and adds standaloneEnabled=false. It keeps the old files as zoo.cfg.former and"
+                    + " version-2/former.N. If zoo.cfg is generated, change its source too. Writes that the survivor"
+                    + " logged but never confirmed take effect."
         })
 public final class RecoverCommand implements Callable<Integer> {
 

@@ -47,7 +47,29 @@ import picocli.CommandLine.Spec;
         footer = {
             "  matriarch restore --from /backup --at '10m ago' --path /app --servers zk1:2181",
             "  matriarch restore --from conf/zoo.cfg --before 0x300000a2f --servers zk1:2181",
-            "  matriarch restore --from /backup --at latest --data-dir restored --yes"
+            "  matriarch restore --from /backup --at latest --data-dir restored --yes",
+            "%nSource and restore point:",
+            "--at includes a point, and --before excludes it. A point is a zxid, latest, or a time on the"
+                    + " leader's clock, such as 2026-03-01T14:05:00Z, 'yesterday 15:05' (local) or '1h30m ago'. A"
+                    + " relative time moves, so use the printed zxid with --yes.",
+            "%nThe end of a server's log can hold uncommitted proposals, and restore warns about its last"
+                    + " 30 s unless a running server confirms the point. A backup has no uncommitted proposals. To"
+                    + " read what is left of an incomplete backup, use --from DIR/version-2.",
+            "%nRestoring a subtree:",
+            "- The command uses client requests, so watches fire, and ACLs and quotas apply. It also"
+                    + " creates missing ancestors.",
+            "- It is not atomic. After an interruption, run it again with the same zxid and credentials.",
+            "- If a client changes a znode meanwhile, that change stays, and the command exits with 1.",
+            "- It restores data, ACLs, and container and TTL types, but not ephemeral znodes, stat fields"
+                    + " or /zookeeper. TTLs start again.",
+            "- It advances sequence counters, so that no number is issued twice. Recursive watches see a"
+                    + " child named matriarch-counter-step.",
+            "- A queue item whose name is taken moves to the end of the queue. A repeated run or a lost"
+                    + " reply can add an item twice.",
+            "- It prints an import command that brings back what it replaced, as persistent znodes. That"
+                    + " does not delete what it created.",
+            "- Under a restrictive ACL, it temporarily adds entries for you and the marker ip:0.0.0.0/32."
+                    + " They remain until a run finishes."
         })
 public final class RestoreCommand implements Callable<Integer> {
     private static final String EXTRA_BUFFER = "zookeeper.jute.maxbuffer.extrasize";

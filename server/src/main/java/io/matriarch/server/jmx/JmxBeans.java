@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * name0=StandaloneServer_port2181 [,name1=InMemoryDataTree]
  * name0=ReplicatedServer_id1 [,name1=replica.N [,name2=Leader [,name3=InMemoryDataTree]]]
  * </pre>
+ *
+ * <p>The beans are registered shortly after JMX is first used, or ten seconds after startup at the latest. The list of beans follows a
+ * change of role or membership after a quarter of a second.
  */
 @Internal
 public final class JmxBeans implements AutoCloseable {

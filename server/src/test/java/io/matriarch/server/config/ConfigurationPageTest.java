@@ -13,30 +13,32 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the tables in docs/reference/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them.
+ * Compares the lists in docs/reference/configuration.md with the declarations. With {@code -Dmatriarch.rewrite=true}, it regenerates them.
  */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/reference/configuration.md");
-    private static final String HEADER = "| key | default | description |\n| --- | --- | --- |\n";
+    private static final String MARKER = "<!--keys-->\n";
+    private static final int WIDTH = 140;
+    private static final int MAX_PORT = 65535;
 
     @Test
-    void tablesMatchTheDeclarations() throws IOException {
-        Map<String, String> tables = new LinkedHashMap<>();
-        ConfigKeys.all().forEach(key -> tables.merge(key.section, row(key), String::concat));
+    void listsMatchTheDeclarations() throws IOException {
+        Map<String, String> lists = new LinkedHashMap<>();
+        ConfigKeys.all().forEach(key -> lists.merge(key.section, item(key), String::concat));
         String page = Files.readString(PAGE).replace("\r\n", "\n");
         StringBuilder generated = new StringBuilder();
         for (String section : page.split("(?m)^(?=## )")) {
-            int start = section.indexOf(HEADER);
+            int start = section.indexOf(MARKER);
             if (start < 0) {
                 generated.append(section);
                 continue;
             }
-            String rows = tables.remove(section.substring("## ".length(), section.indexOf('\n')));
-            generated.append(section, 0, start).append(rows == null ? "" : HEADER + rows);
-            generated.append(section.substring(start).replaceFirst("(\\|.*\n)+", ""));
+            String items = lists.remove(section.substring("## ".length(), section.indexOf('\n')));
+            generated.append(section, 0, start).append(items == null ? "" : MARKER + items);
+            generated.append(section.substring(start).replaceFirst(".*\n([- ] .*\n)*", ""));
         }
-        assertThat(tables.keySet())
-                .as("sections that need a heading and a table header in %s", PAGE)
+        assertThat(lists.keySet())
+                .as("sections that need a heading and the marker in %s", PAGE)
                 .isEmpty();
         if (Boolean.getBoolean("matriarch.rewrite")) {
             Files.writeString(PAGE, generated);
@@ -54,14 +56,20 @@ class ConfigurationPageTest {
                 .isEmpty();
     }
 
-    private static String row(Key<?> key) {
+    private static String item(Key<?> key) {
         String suffix = key.source() == Key.Source.MEMBERSHIP ? "N" : "*";
         String name = (key.source() == Key.Source.JVM_OPTION ? "-D" : "") + key + (key.isPrefix() ? suffix : "");
-        String description = key.description.replace("|", "\\|") + range(key) + source(key);
-        if (repeatsClientTlsKey(key)) {
-            return "| `" + name + "` | " + defaultOf(key) + " | |\n";
+        String shown = defaultOf(key);
+        String term = "- `" + name + "`" + (shown.equals("none") ? "" : " (" + shown + ")");
+        return wrap(repeatsClientTlsKey(key) ? term : term + ": " + key.description + range(key) + source(key));
+    }
+
+    private static String wrap(String line) {
+        if (line.length() <= WIDTH) {
+            return line + "\n";
         }
-        return "| `" + name + "` | " + defaultOf(key) + " | " + description + " |\n";
+        int end = line.lastIndexOf(' ', WIDTH);
+        return line.substring(0, end) + "\n" + wrap(" " + line.substring(end));
     }
 
     private static boolean repeatsClientTlsKey(Key<?> key) {
@@ -84,11 +92,15 @@ class ConfigurationPageTest {
         return Set.of("", Set.of(), Optional.empty()).contains(value) ? "none" : (value + " " + key.unit).strip();
     }
 
+    /** Omits the obvious ranges, those of a port and of a positive number. The error for an invalid value states them. */
     private static String range(Key<?> key) {
+        if (key.max == MAX_PORT) {
+            return "";
+        }
         if (key.max < Integer.MAX_VALUE) {
             return " The range is " + key.min + " to " + key.max + ".";
         }
-        return key.min > 0 ? " The minimum is " + key.min + "." : "";
+        return key.min > 1 ? " The minimum is " + key.min + "." : "";
     }
 
     private static String source(Key<?> key) {

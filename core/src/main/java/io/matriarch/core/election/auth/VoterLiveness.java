@@ -9,7 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tracks when each voter was last heard from during an attempt, and detects voters that send but do not receive. */
+/**
+ * Tracks when each voter was last heard from during an attempt, and detects voters that send but do not receive.
+ *
+ * <p>With {@code electionAlg=2}, a 3.4 server that loses its leader may stop reading votes for minutes because its threads block each
+ * other. Matriarch servers log a warning that names this server after 20 s. If that happens, stop all servers and start them again. A
+ * leader is usually elected within 30 s. If not, repeat the restart.
+ */
 final class VoterLiveness {
     /** A server that is silent for this long gets no votes, because a running server acknowledges every vote. */
     private static final int SILENCE_MILLIS = 2_000;
