@@ -101,6 +101,29 @@ class ContextAccessTest {
     }
 
     @Test
+    void aServerWhoseLineNamesItsTlsPort_restartsWithOnlyTls() throws Exception {
+        start(false);
+        Path zooCfg = directory.resolve("data1/zoo.cfg");
+        String line = run(0, "shell", "config")
+                .lines()
+                .filter(each -> each.startsWith("server.1="))
+                .findFirst()
+                .orElseThrow();
+        run(0, "shell", "reconfig", "-add", line + ";127.0.0.1:" + securePort);
+        assertThat(run(1, "shell", "reconfig", "-add", line)).contains("-members");
+        servers.remove(0).close();
+
+        ServerConfig config = ServerConfig.load(zooCfg);
+        assertThat(config.warnings()).anyMatch(warning -> warning.contains("secureClientPort"));
+        MatriarchServer restarted = MatriarchServer.start(config);
+        servers.add(restarted);
+
+        assertThat(restarted.awaitServing(Duration.ofSeconds(60))).isTrue();
+        assertThat(restarted.clientPort()).isEqualTo(-1);
+        run(0, "shell", "ls", "/");
+    }
+
+    @Test
     void aRefusedObserverSaysSo_andJoinsAfterItsCertificateIsReplaced() throws Exception {
         start(false);
         Path key = Files.writeString(directory.resolve("backup.pem"), clientPem("stranger"));

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Reports of TLS problems at startup, in a dry run, and in the log, warnings and metrics of a running server. */
@@ -159,6 +161,22 @@ class TlsOperationsTest {
         Files.writeString(dir.resolve("key.pem"), own.certificatePem());
         assertThat(DryStart.of(config(PLAINTEXT + HTTPS)).notices())
                 .anyMatch(notice -> notice.contains("admin port") && notice.contains("no private key"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2281, 127.0.0.1, false",
+        "127.0.0.1:2281, 0.0.0.0, false",
+        "127.0.0.1:2281, 127.0.0.1, false",
+        "localhost:2281, 127.0.0.1, false",
+        "127.0.0.2:2281, 127.0.0.1, true",
+        "2181, 127.0.0.1, true"
+    })
+    void serverLineOpensNoPlaintextPortAtTheTlsAddress(String part, String host, boolean isOpened) throws Exception {
+        String members = ENSEMBLE.replace(PLAINTEXT, "").replace(":3888", ":3888;" + part);
+        String secure = SECURE.replace("Port=0", "Port=2281").replace("127.0.0.1", host);
+
+        assertThat(config(members + secure).clientAddress().isPresent()).isEqualTo(isOpened);
     }
 
     @Test

@@ -205,8 +205,9 @@ final class MemberCommands {
             for (Member member : added) {
                 Member before = next.put(member.sid(), member);
                 if (member.client() == null && (!isPortOptional || (before != null && before.client() != null))) {
-                    throw badArguments(
-                            "the line of server " + member.sid() + " needs a client port, as in HOST:2888:3888;2181");
+                    throw badArguments("the line of server " + member.sid()
+                            + " needs a client port, as in HOST:2888:3888;2181. To remove or omit the port, give the lines"
+                            + " of all members with -members");
                 }
             }
             String lines = next.values().stream()

@@ -1,6 +1,8 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.internal.Internal;
 import io.matriarch.wire.election.HostPort;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,22 @@ public record ClientTlsSettings(
     /** Returns settings for a TLS-only port, with the default handshake limit and no superuser. */
     public static ClientTlsSettings at(String host, int port, QuorumTls keys) {
         return new ClientTlsSettings(new HostPort(host, port), false, keys, -1, null);
+    }
+
+    /** Returns whether the TLS-only port keeps another socket from listening on {@code other}. Does not resolve host names. */
+    @Internal
+    public boolean occupies(HostPort other) {
+        return occupies(other, (one, another) -> false);
+    }
+
+    boolean occupies(HostPort other, BiPredicate<String, String> isAlias) {
+        return address != null
+                && address.port() != 0
+                && address.port() == other.port()
+                && (address.isWildcard()
+                        || other.isWildcard()
+                        || address.host().equalsIgnoreCase(other.host())
+                        || isAlias.test(address.host(), other.host()));
     }
 
     /** The same settings with another limit on concurrent handshakes. */

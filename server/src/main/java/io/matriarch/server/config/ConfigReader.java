@@ -121,8 +121,7 @@ final class ConfigReader {
         HostPort clientAddress = ClientKeys.address(settings, ClientKeys.CLIENT_PORT, ClientKeys.CLIENT_ADDRESS);
         ClientTlsSettings clientTls = readClientTls();
         readSessions();
-        LocalMember own =
-                new LocalMember(settings, hosts, clientAddress, clientTls == null ? null : clientTls.address());
+        LocalMember own = new LocalMember(settings, hosts, clientAddress, clientTls);
         Membership membership = readEnsemble(own);
         readZnodesAndAccess(own.id(), clientTls != null);
         EnsembleKeys.checkReconfig(settings, membership, file.getParent());

@@ -19,15 +19,16 @@ final class LocalMember {
 
     private final Settings settings;
     private final LocalHosts hosts;
-    private final @Nullable HostPort secure;
+    private final @Nullable ClientTlsSettings tls;
     private @Nullable HostPort clientAddress;
     private ServerId self = ServerConfig.STANDALONE_ID;
 
-    LocalMember(Settings settings, LocalHosts hosts, @Nullable HostPort clientAddress, @Nullable HostPort secure) {
+    LocalMember(
+            Settings settings, LocalHosts hosts, @Nullable HostPort clientAddress, @Nullable ClientTlsSettings tls) {
         this.settings = settings;
         this.hosts = hosts;
         this.clientAddress = clientAddress;
-        this.secure = secure;
+        this.tls = tls;
     }
 
     ServerId id() {
@@ -135,6 +136,15 @@ final class LocalMember {
         if (part == null) {
             return;
         }
+        // Deviation: ZooKeeper fails to start. The leader does not know this server's secureClientPort, so it can
+        // commit such a line.
+        if (tls != null && tls.occupies(part, LocalHosts::isSameAddress)) {
+            settings.warn(
+                    "server." + own.sid(),
+                    "its client port is ignored, because " + part.port() + " is the secureClientPort and accepts only"
+                            + " TLS; remove it from the line, with 'reconfig -members' if reconfigEnabled=true");
+            return;
+        }
         HostPort fixed = clientAddress;
         // Compat: clientPort without clientPortAddress accepts the host in the server line.
         boolean isRepeated = fixed == null
@@ -163,6 +173,7 @@ final class LocalMember {
 
     private void checkClientAddress(@Nullable MemberConfig own) {
         HostPort client = clientAddress;
+        HostPort secure = tls == null ? null : tls.address();
         if (secure != null) {
             checkIsLocal(
                     ClientTlsKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
@@ -171,7 +182,7 @@ final class LocalMember {
             settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
         } else if (client == null) {
             return;
-        } else if (own != null && own.client() != null) {
+        } else if (own != null && client.equals(own.client())) {
             checkSyntax("server." + own.sid(), client.host());
             checkIsLocal("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {

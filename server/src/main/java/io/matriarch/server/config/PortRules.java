@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that no two sockets on one machine use the same port. Machines are compared by their configured names, without DNS, so only
@@ -41,7 +42,7 @@ final class PortRules {
         boolean hasOwnClientPart = false;
         for (MemberConfig member : config.membersAsListed()) {
             addMember(member);
-            hasOwnClientPart |= member.sid().equals(config.self()) && member.client() != null;
+            hasOwnClientPart |= member.sid().equals(config.self()) && clientPartOf(member) != null;
         }
         config.membersAsListed().forEach(this::addObserverPort);
         HostPort client = config.clientAddress().orElse(null);
@@ -74,10 +75,19 @@ final class PortRules {
             add(new ListenSocket(key, "quorum port", canonical(at.host()), address, at.quorumPort()));
             add(new ListenSocket(key, "election port", canonical(at.host()), address, at.electionPort()));
         }
-        HostPort client = member.client();
+        HostPort client = clientPartOf(member);
         if (client != null) {
             add(new ListenSocket(key, "client port", machine, canonical(client.host()), client.port()));
         }
+    }
+
+    /** Returns the client address in the line of {@code member}, unless {@link LocalMember} has ignored it. */
+    private @Nullable HostPort clientPartOf(MemberConfig member) {
+        HostPort part = member.client();
+        boolean isIgnored = part != null
+                && member.sid().equals(config.self())
+                && config.clientTls().filter(tls -> tls.occupies(part)).isPresent();
+        return isIgnored ? null : part;
     }
 
     /** Checks only this server's observer master port, because other servers on the same machine can be configured with a different one. */

@@ -108,7 +108,9 @@ public final class ServerHost implements CoreLoop.Owner {
     private final @Nullable ElectionJournal journal;
     private final @Nullable WaitWatch waiting;
     private final CompletableFuture<StopReason> halted = new CompletableFuture<>();
+    /** The plaintext address that was last requested, even if it was ignored. */
     private @Nullable HostPort clientAddress;
+
     private boolean isHalting;
     private boolean hasStorageFailed;
 
@@ -313,7 +315,9 @@ public final class ServerHost implements CoreLoop.Owner {
         if (waiting != null) {
             waiting.begin();
         }
-        clientAddress = config.clientAddress().orElse(null);
+        clientAddress = config.clientAddress()
+                .or(() -> config.ownEntry().map(MemberConfig::client))
+                .orElse(null);
         openClientPorts(bound);
     }
 
@@ -470,7 +474,15 @@ public final class ServerHost implements CoreLoop.Owner {
         HostPort wanted = own == null ? null : own.client();
         if (wanted != null && !wanted.equals(clientAddress) && !isHalting) {
             clientAddress = wanted;
-            clientPort.move(names, wanted);
+            if (config.clientTls().filter(tls -> tls.occupies(wanted)).isPresent()) {
+                log.warn(
+                        "server {} ignores the client port in its line, because {} is the secureClientPort and accepts"
+                                + " only TLS; remove it from the line with 'reconfig -members'",
+                        config.self(),
+                        wanted.port());
+            } else {
+                clientPort.move(names, wanted);
+            }
         }
     }
 
