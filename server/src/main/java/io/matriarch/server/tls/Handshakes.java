@@ -6,6 +6,7 @@ import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.server.link.SilentSoFar;
 import io.matriarch.server.metrics.HandshakeMeter;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +107,7 @@ final class Handshakes {
             if (meter != null && limit > 0 && meter.underWay() >= limit) {
                 rejectOverLimit(channel, meter, passage);
             } else {
-                startHandshake(channel, context.server().newHandler(channel.alloc(), worthwhile), other, passage);
+                startHandshake(channel, context.server().newEngine(channel.alloc()), worthwhile, other, passage);
             }
         };
         if (!isUnified) {
@@ -139,10 +141,20 @@ final class Handshakes {
     /** Starts the handshake on an outgoing connection to {@code host}. */
     void begin(Channel channel, String host, int port, RemoteEndpoint other, Gate.Passage passage) {
         channel.pipeline().addLast(HELD, new DecryptedInputBuffer());
-        startHandshake(channel, context.client().newHandler(channel.alloc(), host, port, threads), other, passage);
+        startHandshake(channel, context.client().newEngine(channel.alloc(), host, port), threads, other, passage);
     }
 
-    private void startHandshake(Channel channel, SslHandler tls, RemoteEndpoint other, Gate.Passage passage) {
+    private void startHandshake(
+            Channel channel, SSLEngine engine, Executor steps, RemoteEndpoint other, Gate.Passage passage) {
+        SslHandler tls = new SslHandler(engine, steps) {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext handlerContext, Throwable cause) throws Exception {
+                // A step can fail after the connection has closed. No handler is left then, so Netty would log it.
+                if (!handlerContext.isRemoved()) {
+                    super.exceptionCaught(handlerContext, cause);
+                }
+            }
+        };
         if (meter != null) {
             meter.began();
         }
