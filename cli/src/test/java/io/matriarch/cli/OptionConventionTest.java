@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Checks the conventions on picocli's model, so that they also apply to future commands. */
@@ -108,6 +109,19 @@ class OptionConventionTest {
         assertThat(commands().filter(command -> spec(command).findOption("--help") == null))
                 .as("help itself, and the commands that the launcher runs")
                 .allMatch(command -> command.matches("matriarch (help|bench|soak|build)"));
+    }
+
+    /** Picocli continues a long line at the left margin, where it looks like another example. */
+    @Test
+    void examples_fitTheWidthOfTheHelp() {
+        assertThat(COMMANDS.stream().map(CommandSpec::usageMessage).flatMap(OptionConventionTest::wrappedExamples))
+                .isEmpty();
+    }
+
+    private static Stream<String> wrappedExamples(UsageMessageSpec usage) {
+        return Stream.of(usage.footer())
+                .flatMap(text -> text.replace("%n", "\n").lines())
+                .filter(line -> line.startsWith("  ") && line.length() >= usage.width());
     }
 
     /** Parses from the root, whose parser sees all arguments first. */

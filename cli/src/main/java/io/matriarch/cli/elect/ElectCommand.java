@@ -69,8 +69,8 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch elect --servers zk1:2181,zk2:2181 --path /billing -- ./billing --port 8080",
-            "  matriarch elect --servers zk1:2181 --path /billing --data 10.0.0.7:8080 --http :8081 --again --"
-                    + " ./run.sh",
+            "  matriarch elect --servers zk1:2181 --path /billing --data 10.0.0.7:8080 --http :8081 \\",
+            "      --again -- ./run.sh",
             "  matriarch elect --servers zk1:2181 --path /billing --http :8081      only report the leader",
             "  matriarch elect --servers zk1:2181 --path /billing --health 'test -e /data/ready' -- ./billing",
             "  matriarch elect --servers zk1:2181 --path /jobs/report --cron '0 3 * * *' -- ./report",

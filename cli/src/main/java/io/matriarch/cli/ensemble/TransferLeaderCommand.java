@@ -27,9 +27,12 @@ import picocli.CommandLine.Spec;
             "The leader stops accepting writes and waits until all pending writes are committed and logged on the"
                     + " target. The other servers then follow the target without an election. Clients keep their"
                     + " connections, and the new leader processes the requests that arrive during the transfer.%n",
-            "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, from"
-                    + " an administrator, or from anyone if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
+            "The request can go to any Matriarch server of the ensemble. A ZooKeeper server cannot accept"
                     + " the request or be the target. The Matriarch servers must form a quorum.%n",
+            "Permission: authenticate as an administrator, with --context, --auth or --client-configuration. An"
+                    + " administrator is the superuser, or a user to whom the ACL of / grants all permissions (cdrwa) by name."
+                    + " No permission is needed from a loopback address, or if the server's 4lw.commands.whitelist names"
+                    + " 'lead'.%n",
             "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
         },
         optionListHeading = "%nOptions:%n",

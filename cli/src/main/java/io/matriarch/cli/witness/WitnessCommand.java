@@ -30,11 +30,12 @@ import picocli.CommandLine.Spec;
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch witness                                        for all candidates on this host",
-            "  matriarch witness --socket /shared/witness.sock          as a sidecar of a container with"
-                    + " MATRIARCH_WITNESS=/shared/witness.sock",
-            "  matriarch witness --client-configuration client.properties   for servers that require TLS or"
-                    + " authentication",
+            "  matriarch witness",
+            "      for all candidates on this host",
+            "  matriarch witness --socket /shared/witness.sock",
+            "      as a sidecar of a container with MATRIARCH_WITNESS=/shared/witness.sock",
+            "  matriarch witness --client-configuration client.properties",
+            "      for servers that require TLS or authentication",
         })
 public final class WitnessCommand implements Callable<Integer> {
     @Spec
