@@ -79,7 +79,7 @@
                 </data>
                 <data>
                   <type>archive</type><src>${tarball}</src>
-                  <includes>*/licenses/**,*/docs/**,*/README.md,*/CHANGELOG.md,*/SECURITY.md</includes>
+                  <includes>*/licenses/**,*/docs/**,*/README.md,*/CHANGELOG.md,*/SECURITY.md,*/CONTRIBUTING.md,*/LICENSE,*/conf/**,*/examples/**</includes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/doc/matriarch</prefix></mapper>
                 </data>
                 <data><type>file</type><src>files/copyright</src><dst>/usr/share/doc/matriarch/copyright</dst></data>

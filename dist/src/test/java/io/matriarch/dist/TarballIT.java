@@ -2,16 +2,15 @@ package io.matriarch.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.MarkdownLinks;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,17 +50,10 @@ class TarballIT {
 
     @Test
     void everyLink_leadsToAFileInTheTarball() throws IOException {
-        Pattern link = Pattern.compile("]\\(([^)#\\s:]+)[#)]");
-        List<Path> targets = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path page :
-                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
-                link.matcher(Files.readString(page))
-                        .results()
-                        .forEach(match -> targets.add(page.resolveSibling(match.group(1))));
-            }
-        }
-        assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
+        assertThat(MarkdownLinks.targetsIn(directory))
+                .isNotEmpty()
+                .filteredOn(Files::notExists)
+                .isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.matriarch.debian;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.junit.MarkdownLinks;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What is in the package. try.sh installs it. */
 class PackageIT {
@@ -27,6 +29,10 @@ class PackageIT {
 
     private static final Map<String, TarArchiveEntry> CONTROL = new TreeMap<>();
     private static final Map<String, String> TEXTS = new TreeMap<>();
+
+    /** The unpacked documentation. */
+    @TempDir
+    private static Path directory;
 
     @BeforeAll
     static void read() throws IOException {
@@ -49,7 +55,11 @@ class PackageIT {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 String name = entry.getName().replaceFirst("^\\.", "");
                 into.put(name, entry);
-                if (entry.isFile() && entry.getSize() < 100_000) {
+                if (entry.isFile() && name.startsWith("/usr/share/doc/")) {
+                    Path file = directory.resolve(name.substring(1));
+                    Files.createDirectories(file.getParent());
+                    Files.copy(tar, file);
+                } else if (entry.isFile() && entry.getSize() < 100_000) {
                     TEXTS.put(name, new String(tar.readAllBytes(), StandardCharsets.UTF_8));
                 }
             }
@@ -95,6 +105,14 @@ class PackageIT {
         assertThat(FILES)
                 .containsKey("/usr/share/man/man1/matriarch.1.gz")
                 .containsKey("/usr/share/doc/matriarch/changelog.gz");
+    }
+
+    @Test
+    void everyLink_leadsToAFileInThePackage() throws IOException {
+        assertThat(MarkdownLinks.targetsIn(directory))
+                .isNotEmpty()
+                .filteredOn(Files::notExists)
+                .isEmpty();
     }
 
     @Test
