@@ -140,6 +140,10 @@ class PeerResumptionTest {
         first = leader.sessions.poll(30, TimeUnit.SECONDS);
         assertThat(first).isNotNull();
         onLoop(follower.election::close);
+        // The servers share a transport, which would delay the bind until it has released the closed port.
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        onLoop(() -> transport.closingPorts().afterRelease(() -> released.complete(null)));
+        released.join();
         onLoop(leader.quorum::listen);
     }
 
