@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
-        footer = "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 \\%n      && systemctl restart"
-                + " zookeeper")
+        footer =
+                "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 \\%n      && systemctl restart"
+                        + " zookeeper")
 public final class SafeToStopCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

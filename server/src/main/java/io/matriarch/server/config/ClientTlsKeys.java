@@ -11,8 +11,8 @@ final class ClientTlsKeys {
     static final Key<Integer> SECURE_PORT = PORTS.clientPort("secureClientPort")
             .sinceZooKeeper3(5)
             .protective()
-            .doc(
-                    "The server accepts [TLS connections](../guide/security.md#tls-for-clients) from clients on this port.")
+            .doc("The server accepts [TLS connections](../guide/security.md#tls-for-clients) from clients on this port."
+                    + " If its server line has the same client port, it ignores that with a warning.")
             .explain(Effect.PORT);
     static final Key<String> SECURE_ADDRESS = PORTS.clientAddress("secureClientPortAddress")
             .doc("The TLS port listens on this address.")
