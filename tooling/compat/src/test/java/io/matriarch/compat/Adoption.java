@@ -87,7 +87,11 @@ final class Adoption {
         assertThat(steps).hasSizeGreaterThan(2);
         for (JsonNode step : steps) {
             String what = step.path("what").asText();
-            String command = step.path("command").asText().replace("HOST:PORT,...", ensemble.connectString());
+            String command = step.path("command").asText();
+            for (ServerProcess member : ensemble.servers()) {
+                command = command.replace(
+                        ":PORT" + member.sid(), ":" + member.clientAddress().getPort());
+            }
             if (what.startsWith("After the last server") && !isLast) {
                 continue;
             }

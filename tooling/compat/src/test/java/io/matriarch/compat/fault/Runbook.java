@@ -51,6 +51,8 @@ enum Runbook {
      */
     String execute(OperatorShell shell, @Nullable Random interruptions) throws IOException, InterruptedException {
         List<String> outputs = new ArrayList<>();
+        // A block can finish before its interruption, and leave nothing to do for the later runs.
+        StringBuilder firstRuns = new StringBuilder();
         for (RunbookStep step : RunbookStep.parse(textOf(page), heading, shell.size())) {
             if (interruptions == null) {
                 outputs.add(shell.run(step.sid(), step.scriptAfter(outputs)));
@@ -58,11 +60,11 @@ enum Runbook {
             }
             String interrupted = "matriarch() { timeout " + (100 + interruptions.nextInt(1500))
                     + "e-3 matriarch \"$@\" || exit 0; }\n";
-            shell.run(step.sid(), "set +e\n" + interrupted + step.scriptAfter(outputs) + "true");
+            firstRuns.append(shell.run(step.sid(), "set +e\n" + interrupted + step.scriptAfter(outputs) + "true"));
             for (int run = 0; run < 2; run++) {
                 outputs.add(shell.run(step.sid(), "set +e\n" + step.scriptAfter(outputs) + "true"));
             }
         }
-        return String.join("", outputs);
+        return firstRuns + String.join("", outputs);
     }
 }
