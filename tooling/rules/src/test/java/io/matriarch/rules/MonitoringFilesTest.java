@@ -33,15 +33,26 @@ class MonitoringFilesTest {
         for (Path file : files(MONITORING.resolve("test"), ".yml")) {
             TEST_CASE.splitAsStream(Files.readString(file)).forEach(cases::add);
         }
-        List<String> alerts = ALERT.matcher(Files.readString(MONITORING.resolve("alerts.yml")))
-                .results()
-                .map(match -> match.group(1))
-                .toList();
+        List<String> alerts = alerts();
 
         assertThat(alerts).hasSizeGreaterThan(20).doesNotHaveDuplicates();
         assertThat(alerts.stream().filter(alert -> cases.stream().noneMatch(text -> firesAndEnds(alert, text))))
                 .as("alerts without such a case in monitoring/test")
                 .isEmpty();
+    }
+
+    @Test
+    void everyAlert_isInTheReference() throws IOException {
+        String page = Files.readString(Repository.root().resolve("docs/reference/metrics.md"));
+        assertThat(alerts().stream().filter(alert -> !page.contains("`" + alert + "`")))
+                .isEmpty();
+    }
+
+    private static List<String> alerts() throws IOException {
+        return ALERT.matcher(Files.readString(MONITORING.resolve("alerts.yml")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     private static boolean firesAndEnds(String alert, String testCase) {
