@@ -1,5 +1,6 @@
 package io.matriarch.compat;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleProcess;
@@ -79,6 +80,9 @@ class BackupFaults {
             swarm.serve(RequestGenerator.create("/big", 0), 1, BOUND);
             // Three times the leader's heap.
             swarm.serve(RequestGenerator.write("/big", 100_000), 2_000, 4, BOUND);
+            // The leader sends a backlog from its log, so it drops the backup only for its silence.
+            await().atMost(BOUND)
+                    .untilAsserted(() -> assertThat(leader.log()).content().contains("is disconnected from a backup"));
             assertThat(ensemble.leader()).isSameAs(leader);
 
             ProcessSignal.CONT.sendTo(backup.process().pid());
