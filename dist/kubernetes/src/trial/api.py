@@ -91,4 +91,5 @@ def start_control_plane():
     controllers += " deployment replicaset"
     selected = ",".join(f"{name}-controller" for name in controllers.split())
     start(f"kube-controller-manager {common} --pvclaimbinder-sync-period=1s --controllers={selected}")
-    start(f"kube-scheduler {common}")
+    # The scheduler can miss that a pod's claim was bound. By default, it then retries only after five minutes.
+    start(f"kube-scheduler {common} --pod-max-in-unschedulable-pods-duration=5s")
