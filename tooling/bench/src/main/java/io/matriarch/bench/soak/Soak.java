@@ -3,6 +3,7 @@ package io.matriarch.bench.soak;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ public final class Soak {
                 beganNanos,
                 isWhole,
                 line.size(),
-                new SoakReport.Growth<>(firstSize, crews.get(0).size()),
+                CandidateGrowth.measure(firstSize, crews.get(0)::size, Duration.ofSeconds(1)),
                 new SoakReport.Growth<>(firstServers, servers(ensemble)));
     }
 

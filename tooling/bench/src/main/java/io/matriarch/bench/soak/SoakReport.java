@@ -27,13 +27,13 @@ public record SoakReport(
         long startNanos,
         boolean hasRecovered,
         int candidateCount,
-        Growth<CandidateHost.Size> process,
+        CandidateGrowth process,
         Growth<Optional<Footprint>> servers) {
     /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
-    private static final int MORE_THREADS = 12;
+    static final int MORE_THREADS = 12;
 
     private static final int MORE_FILES = 30;
-    private static final long MORE_HEAP_BYTES = 16L << 20;
+
     private static final Table TABLE = new Table().left("topic", 14).left("result", 0);
 
     /** A measurement at the start and at the end of the test. */
@@ -67,8 +67,7 @@ public record SoakReport(
                     + " candidates were in the queue; leader: "
                     + checker.leader().orElse("none"));
         }
-        if (process.after().threads() > process.before().threads() + MORE_THREADS
-                || process.after().heapBytes() > process.before().heapBytes() + MORE_HEAP_BYTES) {
+        if (process.isExcessive()) {
             failures.add("possible leak in the candidate process that was never killed: " + sizes());
         }
         if (servers.before().isPresent() && servers.after().isPresent()) {
