@@ -8,6 +8,7 @@ import static io.matriarch.storage.DataFiles.logPath;
 import static io.matriarch.storage.DataFiles.zxid;
 import static io.matriarch.storage.Histories.DIR;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Zxid;
@@ -46,6 +47,17 @@ class DurableMarksTest {
         for (int start = 0; start < 2; start++) {
             assertThat(Histories.recover(files, MEMBER).damage.description()).contains("0x300000001");
         }
+    }
+
+    @Test
+    void acceptingARollbackConcernsOtherServersOnlyInAnEnsemble() {
+        files.remove(logPath("3.1"));
+
+        assertThatThrownBy(() -> Histories.recover(files, Histories.options().withAlone(false)))
+                .hasMessageContainingAll(PATH, "every server");
+        assertThatThrownBy(() -> Histories.recover(files, Histories.options().withAlone(true)))
+                .hasMessageContaining(PATH)
+                .hasMessageNotContaining("every server");
     }
 
     @Test

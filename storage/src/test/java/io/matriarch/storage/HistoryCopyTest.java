@@ -81,7 +81,10 @@ class HistoryCopyTest {
         }
 
         assertThat(copies()).containsExactly("former.snap.3", "former.snap.4");
-        assertThat(notices.takeRoutine()).last().asString().contains("deleted", "former.snap.2", "0x100000001");
+        assertThat(notices.takeRoutine())
+                .last()
+                .asString()
+                .contains("deleted", "former.snap.2", " 24 KiB", "0x100000001");
     }
 
     @Test

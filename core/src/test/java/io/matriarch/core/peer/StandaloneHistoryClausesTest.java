@@ -203,6 +203,15 @@ class StandaloneHistoryClausesTest {
     }
 
     @Test
+    void dataOfAnOlderReleaseIsStandaloneIfItsSnapshotListsOneServer() {
+        Bytes member = Bytes.utf8(PeerFixture.configuration(1, 1).text());
+        LogEntry lists = entry(0, 0, Zxid.of(1, 2), OpCode.SET_DATA, new SetDataTxn(DataTree.CONFIG, member, 1));
+
+        assertThat(isTreatedAsStandalone(new MemoryDisk().snapshot(lists.zxid(), List.of(entry(1, 1), lists))))
+                .isTrue();
+    }
+
+    @Test
     void dataOfAnOlderReleaseIsNotStandaloneIfItsSnapshotListsMembers() {
         Bytes members = Bytes.utf8(PeerFixture.configuration(3, 3).text());
         LogEntry lists = entry(0, 0, Zxid.of(1, 2), OpCode.SET_DATA, new SetDataTxn(DataTree.CONFIG, members, 1));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent.EnsembleAuth;
+import io.matriarch.core.port.TraceEvent.EnsembleNameChecked;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
@@ -141,6 +143,11 @@ class ClientAuthenticatorTest {
         client.auth("ensemble", "");
         client.auth("ensemble", "west");
         assertThat(client.received()).containsExactly("#-4 0", "#-4 0", "closed");
+        assertThat(server.effects)
+                .containsSubsequence(
+                        new Effect.Trace(new EnsembleNameChecked(EnsembleAuth.MATCHED)),
+                        new Effect.Trace(new EnsembleNameChecked(EnsembleAuth.SKIPPED)),
+                        new Effect.Trace(new EnsembleNameChecked(EnsembleAuth.MISMATCHED)));
 
         TestClient unknown = client(RULES);
         unknown.auth("ensemble", "east");

@@ -62,6 +62,21 @@ class ClientMemoryTest {
     }
 
     @Test
+    void theExpiryOfADisconnectedSessionFreesTheRoomForItsWatches() {
+        Reservation reservation = server.database.memory().ledger().watches();
+        long idleBytes = reservation.reservedBytes();
+        TestClient absent = watching(60);
+        server.clientService.linkDown(server.now(), absent.link, "reset");
+        server.settle();
+        assertThat(reservation.reservedBytes()).isGreaterThan(600L * KB);
+
+        server.expire(absent.sessionId);
+        server.settle();
+
+        assertThat(reservation.reservedBytes()).isLessThan(idleBytes + KB);
+    }
+
+    @Test
     void roomStaysReservedForTheWatchesOfASessionUntilItEnds() {
         Reservation reservation = server.database.memory().ledger().watches();
         long idleBytes = reservation.reservedBytes();

@@ -225,6 +225,21 @@ class KeeperOperationsTest {
     }
 
     @Test
+    void failingRemovalsOutsideAMultiUseUpTheSameAllowance() {
+        int half = WriteFixtures.MAX_REMOVED_ZNODES / 2;
+        create("/a", "/a/wide");
+        createChildren("/a", half - 1);
+        createChildren("/a/wide", half);
+        for (int i = 0; i < 8; i++) {
+            assertThat(client.err(removeAll("/a"))).isEqualTo(ErrorCode.NOT_EMPTY);
+        }
+
+        assertThat(client.err(removeAll("/a/wide"))).isEqualTo(ErrorCode.NOT_EMPTY);
+        server.pass(1000);
+        assertThat(client.err(removeAll("/a/wide"))).isZero();
+    }
+
+    @Test
     void aRemovalAboveTheTransactionSizeIsNotEmptyAtEveryLimit() {
         for (int maxBytes = 200; maxBytes < 300; maxBytes++) {
             restart(KEEPER, new TxnLimit(maxBytes, (request, size) -> {}), MemoryBudget.UNLIMITED);

@@ -7,6 +7,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.OpCode;
@@ -58,6 +59,16 @@ class AuditTrailTest {
         assertThat(audited())
                 .containsExactly("1 /a", "1 /a failed", "15 /a/s-0000000000", "5 /none failed", "2 /a/s-0000000000");
         assertThat(changes().get(2).createMode()).isEqualTo(SEQUENTIAL);
+    }
+
+    @Test
+    void failedAclChangesAndDeletes_areAuditedWithTheRequestedValues() {
+        TestClient client = server.connected();
+        client.send(new Request.SetAcl("/none", Acl.OPEN, -1));
+        client.send(new Request.Delete("/gone", -1));
+        server.settle();
+        assertThat(audited()).containsExactly("7 /none failed", "2 /gone failed");
+        assertThat(changes().get(0).acl()).isEqualTo(Acl.OPEN);
     }
 
     @Test

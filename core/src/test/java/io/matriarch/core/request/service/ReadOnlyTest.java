@@ -2,6 +2,8 @@ package io.matriarch.core.request.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
 import io.matriarch.core.session.SessionRules;
@@ -54,6 +56,15 @@ class ReadOnlyTest {
         client.send(-2, OpCode.PING, Bytes.EMPTY);
         client.auth("digest", "a:b");
         assertThat(client.received()).containsExactly("#-2 0", "#-4 0");
+    }
+
+    @Test
+    void enteringAndLeavingReadOnlyModeIsReported() {
+        readOnly().clientService.serve(server.now(), server);
+        assertThat(server.effects)
+                .containsSubsequence(
+                        new Effect.Trace(new TraceEvent.ReadOnlyChanged(true)),
+                        new Effect.Trace(new TraceEvent.ReadOnlyChanged(false)));
     }
 
     @Test

@@ -87,6 +87,22 @@ class LeaderLeaseTest {
     }
 
     @Test
+    void noSessionExpiresWhileTheLeaderHasNoLease() {
+        List<ScriptedLearner> followers = lead(3, true);
+        leader.client().connects(2000);
+        followers.forEach(each -> each.ack(z(1, 1)));
+
+        leader.forget();
+        for (int millis = 0; millis < 3500; millis += INTERVAL) {
+            leader.afterMillis(INTERVAL)
+                    .step(new Event.PacketArriving(followers.get(0).link()));
+        }
+
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(leader.logged()).isEmpty();
+    }
+
+    @Test
     void disconnectedFollowersHaveTheMinimumTimeoutToReturn() {
         lead(3, true).forEach(ScriptedLearner::disconnects);
         assertThat(leader.afterMillis(HEARTBEAT.minMillis() - 1).status().role())
