@@ -8,6 +8,8 @@ import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Zxid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R29: a follower's own stalls are not blamed on the leader. */
 class LeaderTimeoutStallTest {
@@ -27,6 +29,17 @@ class LeaderTimeoutStallTest {
         follower.isAwayFor(2 * TIMEOUT).afterMillis(1);
         assertThat(follower.status().isServing()).isTrue();
         assertThat(follower.effects(Effect.ProbeHost.class)).isEmpty();
+    }
+
+    /** The next heartbeat can be behind proposals that the host has not read yet. */
+    @ParameterizedTest
+    @ValueSource(ints = {TIMEOUT - 20, TIMEOUT - 1, TIMEOUT, TIMEOUT + 10, TIMEOUT + 21})
+    void aPauseThatEndsNearTheTimeoutLeavesTimeToRead(int pauseMillis) {
+        follower.isUnawareFor(pauseMillis);
+        leader.proposes(entry(1, 1));
+        follower.isAwayFor(0).afterMillis(TIMEOUT / 4 - 1);
+        assertThat(follower.status().isServing()).isTrue();
+        assertThat(follower.afterMillis(1).status().isServing()).isFalse();
     }
 
     @Test

@@ -41,6 +41,9 @@ public final class LeaderTimeout {
     private int timeoutMillis;
     private int minTimeoutMillis;
     private long deadlineNanos = Long.MAX_VALUE;
+    /** The time by which this server has read what arrived during its last pause. */
+    private long caughtUpNanos;
+
     private boolean isJudging;
     private boolean hasLookedAgain;
     private boolean isEchoHeld;
@@ -75,6 +78,7 @@ public final class LeaderTimeout {
     void restart() {
         heard++;
         heardNanos = clock.now().nanos();
+        caughtUpNanos = heardNanos;
         deadlineNanos = boundNanos();
         machine.askFrom(clock.now().plusMillis(minTimeoutMillis));
         hasLookedAgain = false;
@@ -102,6 +106,10 @@ public final class LeaderTimeout {
     }
 
     void timePassed(Now now, RoleExit exit) {
+        long dueNanos = Math.min(deadlineNanos, lateness.deadlineNanos());
+        if (now.isAtOrAfter(dueNanos) && now.millisSince(dueNanos) > TimerLateness.STALL_MILLIS) {
+            caughtUpNanos = now.plusMillis(Math.max(1, timeoutMillis / HeartbeatConfig.BEATS));
+        }
         lateness.timePassed(now);
         if (isJudging) {
             return;
@@ -119,11 +127,10 @@ public final class LeaderTimeout {
     }
 
     private void boundPassed(Now now, RoleExit exit) {
-        boolean wasAway = now.millisSince(deadlineNanos) > TimerLateness.STALL_MILLIS;
-        if (wasAway && !hasLookedAgain) {
+        if (!now.isAtOrAfter(caughtUpNanos) && !hasLookedAgain) {
             hasLookedAgain = true;
             machine.askFrom(Long.MAX_VALUE);
-            deadlineNanos = now.plusMillis(Math.max(1, timeoutMillis / HeartbeatConfig.BEATS));
+            deadlineNanos = caughtUpNanos;
             return;
         }
         suspectLeader("exceeding the timeout of " + boundMillis() + " ms", exit);
