@@ -227,7 +227,8 @@ kafka() {
         --override listeners=PLAINTEXT://127.0.0.1:9092
     step "kafka-topics.sh" prints "Created topic" kafka/bin/kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --create --topic trial
     step "its output has no log lines" test "$(kafka/bin/kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --list)" = trial
-    step "the broker logs where log4j.properties says" grep -q "KafkaServer.*started" kafka/logs/server.log
+    # Kafka renames its log every hour.
+    step "the broker logs where log4j.properties says" grep -q "KafkaServer.*started" kafka/logs/server.log*
     step "kafka-configs.sh" prints Completed kafka/bin/kafka-configs.sh --zookeeper 127.0.0.1:2181 --alter --entity-type users \
         --entity-name trial --add-config 'SCRAM-SHA-256=[password=trial]'
     step "zookeeper-server-stop.sh" kafka/bin/zookeeper-server-stop.sh
