@@ -18,6 +18,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.storage.HistoryArchiver.Conflict;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -150,5 +151,23 @@ class HistoryCopyTest {
         lane.close();
 
         assertThat(version.resolve("former.1/log.100000001")).hasBinaryContent(log);
+    }
+
+    @Test
+    void aRestoreOnANearlyFullDiskCopiesOnlyTheNewestFiles() throws IOException {
+        addSnapshotsAndLogs();
+        FileSystem full = (FileSystem) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("openForWriting") && arguments[0].equals(LOGS + "/log.100000001")) {
+                        throw new IOException("No space left on device");
+                    }
+                    return method.getName().equals("link") ? false : method.invoke(files, arguments);
+                });
+        new HistoryArchiver(full, new DataDirLayout(full, MEMBER), 0, notices)
+                .keepConflicting(Conflict.RESTORE, Zxid.NONE, Zxid.NONE, zxid("1.4"));
+
+        assertThat(files.list(SNAPSHOTS))
+                .containsExactly("about.txt", "rotated", "snapshot.100000002", "snapshot.100000003");
+        assertThat(files.list(LOGS)).containsExactly("log.100000003", "log.100000004");
     }
 }

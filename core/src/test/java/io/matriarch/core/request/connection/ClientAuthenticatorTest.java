@@ -160,4 +160,12 @@ class ClientAuthenticatorTest {
         client.auth("digest", "u:p");
         assertThat(client.received()).containsExactly("#-4 " + ErrorCode.AUTH_FAILED, "closed");
     }
+
+    @Test
+    void anUnknownSchemeIsLogged_unlessItLooksLikeCredentials() {
+        client(RULES).auth("digets", "ann:secret");
+        assertThat(server.effects.toString()).contains("the scheme digets").doesNotContain("secret");
+        client(RULES).auth("ann:secret", "digest");
+        assertThat(server.effects.toString()).contains("an invalid scheme").doesNotContain("secret");
+    }
 }

@@ -2,6 +2,8 @@ package io.matriarch.core.request.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.Server;
 import io.matriarch.core.request.TestClient;
 import io.matriarch.core.request.ZnodeConfig;
@@ -292,5 +294,13 @@ class LocalSessionTest {
         client.send(ephemeral("/e"));
         server.settle();
         assertThat(client.received()).containsExactly("closed");
+    }
+
+    @Test
+    void aNewLocalSessionIsTraced() {
+        TestClient client = server.client();
+        client.connect(5_000);
+        long sessionId = client.connected().sessionId();
+        assertThat(server.effects).contains(new Effect.Trace(new TraceEvent.SessionOpened(sessionId, 5_000)));
     }
 }

@@ -14,6 +14,8 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Request throttling under overload (CLIENT-17). */
 class RequestThrottleTest {
@@ -184,5 +186,33 @@ class RequestThrottleTest {
         assertThat(metrics(server).pauses()).isEqualTo(1);
         server.clientService.metrics().reset(false);
         assertThat(metrics(server)).isEqualTo(ThrottleFigures.NONE);
+    }
+
+    /** No scan for request deadlines is due in the last millisecond, so only the throttle can close the connection. */
+    @ParameterizedTest
+    @CsvSource({"0, #1 0 /b", "1, closed"})
+    void aRequestIsStaleOnlyAfterItsSessionTimeout(int lateMillis, String outcome) {
+        Server server = server(writes(1, 0, true));
+        TestClient first = server.connected();
+        TestClient second = server.connected();
+        first.create("/a");
+        second.create("/b");
+        server.pass(TIMEOUT_MILLIS);
+        server.pass(lateMillis);
+        assertThat(second.received()).isEmpty();
+        server.settle();
+        assertThat(second.received()).containsExactly(outcome);
+    }
+
+    @Test
+    void aRequestIsLargeOnlyAboveTheThreshold_whichMayBeZero() {
+        Request read = new Request.Exists("/" + "x".repeat(100), false);
+        int frameBytes = 2 * Integer.BYTES + read.encode().length();
+        for (int threshold : new int[] {0, frameBytes - 1, frameBytes}) {
+            TestClient client =
+                    server(new ThrottleRules(0, 0, false, threshold, 100)).connected();
+            client.send(read);
+            assertThat(client.received()).containsExactly(threshold < frameBytes ? "closed" : "#1 -101");
+        }
     }
 }

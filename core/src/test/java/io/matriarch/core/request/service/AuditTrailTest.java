@@ -132,4 +132,13 @@ class AuditTrailTest {
         other.settle();
         assertThat(other.effects).noneMatch(Effect.Audit.class::isInstance);
     }
+
+    @Test
+    void anAclChange_isAuditedWithItsPath() {
+        TestClient client = server.connected();
+        client.create("/a");
+        client.send(new Request.SetAcl("/a", Acl.OPEN, -1));
+        server.settle();
+        assertThat(audited()).containsExactly("1 /a", "7 /a");
+    }
 }
