@@ -27,6 +27,8 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader's short heartbeats, and until when it answers ({@link LeaderHeartbeats}, {@link LinkHeartbeats}). */
 class HeartbeatClausesTest {
@@ -292,10 +294,13 @@ class HeartbeatClausesTest {
     }
 
     /** The answer of the disk is behind the alarm that rang too late. */
-    @Test
-    void aLeaderThatWasAwayItselfLooksFirstWhetherItsDiskAnswered() {
+    @ParameterizedTest
+    @ValueSource(ints = {-INTERVAL - 10, -INTERVAL, -10, 0, INTERVAL})
+    void aLeaderThatWasAwayItselfLooksFirstWhetherItsDiskAnswered(int offsetMillis) {
         List<ScriptedLearner> followers = hangsAlone();
-        leader.afterMillis(INTERVAL).isAwayFor(HEARTBEAT.maxMillis() + INTERVAL);
+        leader.afterMillis(INTERVAL)
+                .isAwayFor(HEARTBEAT.maxMillis() + offsetMillis)
+                .afterMillis(INTERVAL - 1);
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         leader.stored();
         followers.forEach(ScriptedLearner::echoesLast);

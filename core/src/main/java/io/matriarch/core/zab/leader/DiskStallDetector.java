@@ -82,8 +82,8 @@ final class DiskStallDetector {
         if (!now.isAtOrAfter(deadlineNanos)) {
             return;
         }
-        // After a process pause, the disk's completion may be queued behind this timer, so check once more.
-        boolean wasAway = now.millisSince(deadlineNanos) > TimerLateness.STALL_MILLIS;
+        lateness.detectPause(now, deadlineNanos);
+        boolean wasAway = !now.isAtOrAfter(lateness.caughtUpNanos(LinkHeartbeats.intervalMillis(limits)));
         boolean isToLookAgain = wasAway && !hasLookedAgain;
         hasLookedAgain |= wasAway;
         deadlineNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));

@@ -41,8 +41,6 @@ public final class LeaderTimeout {
     private int timeoutMillis;
     private int minTimeoutMillis;
     private long deadlineNanos = Long.MAX_VALUE;
-    /** The time by which this server has read what arrived during its last pause. */
-    private long caughtUpNanos;
 
     private boolean isJudging;
     private boolean hasLookedAgain;
@@ -78,7 +76,6 @@ public final class LeaderTimeout {
     void restart() {
         heard++;
         heardNanos = clock.now().nanos();
-        caughtUpNanos = heardNanos;
         deadlineNanos = boundNanos();
         machine.askFrom(clock.now().plusMillis(minTimeoutMillis));
         hasLookedAgain = false;
@@ -106,15 +103,12 @@ public final class LeaderTimeout {
     }
 
     void timePassed(Now now, RoleExit exit) {
-        long dueNanos = Math.min(deadlineNanos, lateness.deadlineNanos());
-        if (now.isAtOrAfter(dueNanos) && now.millisSince(dueNanos) > TimerLateness.STALL_MILLIS) {
-            caughtUpNanos = now.plusMillis(Math.max(1, timeoutMillis / HeartbeatConfig.BEATS));
-        }
         lateness.timePassed(now);
         if (isJudging) {
             return;
         }
         if (now.isAtOrAfter(deadlineNanos)) {
+            lateness.detectPause(now, deadlineNanos);
             if (now.isAtOrAfter(boundNanos())) {
                 boundPassed(now, exit);
                 return;
@@ -127,6 +121,7 @@ public final class LeaderTimeout {
     }
 
     private void boundPassed(Now now, RoleExit exit) {
+        long caughtUpNanos = lateness.caughtUpNanos(Math.max(1, timeoutMillis / HeartbeatConfig.BEATS));
         if (!now.isAtOrAfter(caughtUpNanos) && !hasLookedAgain) {
             hasLookedAgain = true;
             machine.askFrom(Long.MAX_VALUE);

@@ -2,6 +2,7 @@ package io.matriarch.core.zab.role;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how late this server's timers fire, as an indicator of CPU starvation. On an overloaded machine, a live leader is as silent as a
@@ -36,6 +37,8 @@ public final class TimerLateness {
     private long pauseEndNanos;
     /** The number of consecutive timers that were not late. */
     private long punctual;
+    /** The end of the last process pause; null if there was none. */
+    private @Nullable Now resumed;
 
     TimerLateness(Limits limits, StepClock clock) {
         this.limits = limits;
@@ -52,9 +55,26 @@ public final class TimerLateness {
     public void timePassed(Now now) {
         if (now.isAtOrAfter(deadlineNanos)) {
             late.add(now.nanos() - deadlineNanos);
-            punctual = now.millisSince(deadlineNanos) > STALL_MILLIS ? 0 : punctual + 1;
+            punctual = detectPause(now, deadlineNanos) ? 0 : punctual + 1;
             deadlineNanos = now.plusMillis(INTERVAL_MILLIS);
         }
+    }
+
+    /** Records a process pause and returns true if a timer that expired at {@code dueNanos} is late. */
+    public boolean detectPause(Now now, long dueNanos) {
+        boolean isLate = now.millisSince(dueNanos) > STALL_MILLIS;
+        if (isLate) {
+            resumed = now;
+        }
+        return isLate;
+    }
+
+    /**
+     * The time by which this server has read what arrived during its last pause, if that takes {@code readMillis}. A timeout that expires
+     * earlier proves nothing, because the awaited event may be queued behind the timer.
+     */
+    public long caughtUpNanos(long readMillis) {
+        return resumed == null ? clock.now().nanos() : resumed.plusMillis(readMillis);
     }
 
     /** Delays the next measurement until {@code nanos}, unless there is a sign of overload. */
