@@ -9,6 +9,7 @@ import io.matriarch.junit.VerifyTier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
@@ -111,28 +112,28 @@ class LeaderLatchTest {
         }
     }
 
+    /** Returns the leader that was observed. A second look could find none, because a latch learns of a disconnection asynchronously. */
     private Participant awaitLeader() {
-        await("exactly one leader, known to all").atMost(Clients.SERVING_BOUND).until(this::isOneLeaderKnownToAll);
-        return participants.stream()
-                .filter(participant -> participant.latch().hasLeadership())
-                .findFirst()
+        return await("exactly one leader, known to all")
+                .atMost(Clients.SERVING_BOUND)
+                .until(this::leaderKnownToAll, Optional::isPresent)
                 .orElseThrow();
     }
 
-    private boolean isOneLeaderKnownToAll() throws Exception {
+    private Optional<Participant> leaderKnownToAll() throws Exception {
         List<Participant> leading = participants.stream()
                 .filter(participant -> participant.latch().hasLeadership())
                 .toList();
         if (leading.size() != 1) {
-            return false;
+            return Optional.empty();
         }
         String id = leading.get(0).latch().getId();
         for (Participant participant : participants) {
             if (!participant.latch().getLeader().getId().equals(id)) {
-                return false;
+                return Optional.empty();
             }
         }
-        return true;
+        return Optional.of(leading.get(0));
     }
 
     /** Ends somebody's session behind their back, as an expiry would: resumes it elsewhere and closes it. */
