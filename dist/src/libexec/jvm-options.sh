@@ -105,6 +105,8 @@ fi
 # Runs a JVM that creates an archive. The user's options could conflict with those in learning, or start an agent that binds a port.
 without_user_options() (
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    # A training server must not tell zkServer.sh that the real server has started.
+    unset MATRIARCH_STARTED
     exec "$@"
 )
 

@@ -259,7 +259,11 @@ class ScriptsIT {
     @Test
     void preparedClasses_areWhatAStartLoads() throws IOException, InterruptedException {
         installation.with("MATRIARCH_CLASSES", installation.file("lib").toString());
+        installation.with("MATRIARCH_STARTED", installation.file("started").toString());
         assertThat(installation.run("matriarch", "prepare")).isEqualTo(new Answer(0, "", ""));
+        assertThat(installation.file("started"))
+                .as("a training server does not signal the start of the real one")
+                .doesNotExist();
         installation.with("JVMFLAGS", "-Xlog:class+load");
         assertThat(installation.run("matriarch", "version").out())
                 .contains("io.matriarch.cli.Start source: shared objects file");
