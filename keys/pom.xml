@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.matriarch</groupId>
     <artifactId>matriarch</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>matriarch-keys</artifactId>
   <!-- Sources only. The server and the candidate library each compile them, so that neither needs another jar. -->
