@@ -75,15 +75,13 @@ class SlowLinkClausesTest {
     }
 
     @Test
-    void r33_reportsKeepTheLeaderButDoNotRenewItsLease() {
+    void r33_reportsKeepTheLeaderAndItsReads() {
         List<ScriptedLearner> followers = led();
         ScriptedClient client = leader.client().connects(4000);
         followers.forEach(each -> each.ack(Zxid.of(1, 1)));
         keepsAlive(followers.get(0), RECEIVING);
         client.asks(1, new Request.Exists("/", false));
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
-        assertThat(client.answers()).isEmpty();
-        followers.get(0).echoesLast();
         assertThat(client.answers()).containsExactly("1 0");
     }
 

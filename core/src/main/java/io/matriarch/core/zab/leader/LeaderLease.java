@@ -10,13 +10,16 @@ import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 
 /**
  * The time until which an established leader may respond to its clients, derived from heartbeat responses ({@link LinkHeartbeats}).
  *
  * <p>The lease expires as soon as the voters that may have left could elect another leader. The leader then stops responding to clients
  * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down.
+ *
+ * <p>On a slow link, heartbeats can wait for seconds behind the transactions. A leader that still hears from such a follower is not cut
+ * off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale read while the news of an election is in transit.
  */
 final class LeaderLease {
     private final Membership membership;
@@ -52,8 +55,8 @@ final class LeaderLease {
     /** Recomputes the lease after a change in the connections, the heartbeat responses or the voters. */
     void renew() {
         if (limits.heartbeat().isEnabled()) {
-            endNanos = endNanos();
-            clientService.serveUntil(clock.now(), endNanos);
+            endNanos = endNanos(this::boundNanos);
+            clientService.serveUntil(clock.now(), endNanos(this::heardUntilNanos));
         }
     }
 
@@ -66,32 +69,47 @@ final class LeaderLease {
         }
     }
 
-    /** The earliest time at which the voters that may have left are a quorum; Long.MAX_VALUE if that cannot happen. */
-    private long endNanos() {
-        if (isQuorumFreeAt(null)) {
+    /**
+     * The earliest time at which the voters that may have left are a quorum; Long.MAX_VALUE if that cannot happen.
+     *
+     * @param stays gives the time until which a follower stays
+     */
+    private long endNanos(ToLongFunction<ActiveLearner> stays) {
+        if (isQuorumFreeAt(clock.now().nanos(), stays)) {
             return clock.now().nanos();
         }
         long end = Long.MAX_VALUE;
         for (ActiveLearner learner : links.active()) {
-            LinkHeartbeats bound = learner.heartbeats;
-            boolean isEarlier = bound.isBound() && (end == Long.MAX_VALUE || bound.boundNanos() - end < 0);
-            if (isEarlier && isQuorumFreeAt(bound)) {
-                end = bound.boundNanos();
+            long nanos = stays.applyAsLong(learner);
+            if ((end == Long.MAX_VALUE || nanos - end < 0) && isQuorumFreeAt(nanos, stays)) {
+                end = nanos;
             }
         }
         return end;
     }
 
-    /** Whether a quorum of other voters is free to leave when the guarantee of {@code last} ends, or now if it is null. */
-    private boolean isQuorumFreeAt(@Nullable LinkHeartbeats last) {
-        return canElect(sid -> !sid.equals(membership.self()) && isFreeAt(sid, last));
+    private boolean isQuorumFreeAt(long nanos, ToLongFunction<ActiveLearner> stays) {
+        return canElect(sid -> {
+            ActiveLearner follower = links.follower(sid);
+            return !sid.equals(membership.self()) && (follower == null || stays.applyAsLong(follower) - nanos <= 0);
+        });
     }
 
-    private boolean isFreeAt(ServerId sid, @Nullable LinkHeartbeats last) {
-        ActiveLearner follower = links.follower(sid);
-        return follower == null
-                || !follower.heartbeats.isBound()
-                || (last != null && follower.heartbeats.boundNanos() - last.boundNanos() <= 0);
+    /** The time until which the follower is guaranteed to stay. */
+    private long boundNanos(ActiveLearner follower) {
+        return follower.heartbeats.isBound()
+                ? follower.heartbeats.boundNanos()
+                : clock.now().nanos();
+    }
+
+    /** Like {@link #boundNanos}, but a slow packet counts like the response to a heartbeat with the shortest timeout. */
+    private long heardUntilNanos(ActiveLearner follower) {
+        long bound = boundNanos(follower);
+        if (follower.slowPacketAt == null) {
+            return bound;
+        }
+        long heard = LinkHeartbeats.boundAfter(follower.slowPacketAt.nanos(), limits.heartbeat().minMillis());
+        return heard - bound > 0 ? heard : bound;
     }
 
     /** Whether these voters could elect a leader. A pending configuration is ignored, because they may not have received it. */

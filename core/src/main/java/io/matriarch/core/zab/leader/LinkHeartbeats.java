@@ -133,7 +133,7 @@ public final class LinkHeartbeats {
         return boundNanos;
     }
 
-    private static long boundAfter(long sentNanos, int timeoutMillis) {
+    static long boundAfter(long sentNanos, int timeoutMillis) {
         return sentNanos + (timeoutMillis - timeoutMillis / 4) * NANOS_PER_MILLI;
     }
 }

@@ -103,6 +103,20 @@ class LeaderLeaseTest {
     }
 
     @Test
+    void r33_aLeaderServesReadsForAsLongAsTheFollowerThatItNeedsReportsASlowPacket() {
+        List<ScriptedLearner> followers = lead(3, true);
+        ScriptedClient client = client(followers);
+        followers.get(1).disconnects();
+        for (int millis = 0; millis < 3500; millis += INTERVAL) {
+            leader.step(new Event.PacketArriving(followers.get(0).link())).afterMillis(INTERVAL);
+        }
+        assertThat(client.asks(1, READ).answers()).containsExactly("1 0");
+
+        leader.afterMillis(HEARTBEAT.minMillis());
+        assertThat(client.asks(2, READ).answers()).containsExactly("1 0");
+    }
+
+    @Test
     void disconnectedFollowersHaveTheMinimumTimeoutToReturn() {
         lead(3, true).forEach(ScriptedLearner::disconnects);
         assertThat(leader.afterMillis(HEARTBEAT.minMillis() - 1).status().role())
