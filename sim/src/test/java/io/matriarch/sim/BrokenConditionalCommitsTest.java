@@ -39,4 +39,11 @@ class BrokenConditionalCommitsTest {
                 .by(Invariant.PREFIX_CONSISTENCY)
                 .isCaught(Defect.skips("zab.leader.ConditionalCommits.gone"));
     }
+
+    @Test
+    void aLeaderThatDoesNotHoldSuchAFollowerStopsAtItsAssertion() {
+        DefectAssertions.in(Focus.TRANSFERS)
+                .by(Invariant.NO_CRASH)
+                .isCaught(Defect.answers("zab.leader.ConditionalCommits.holds", false));
+    }
 }

@@ -94,6 +94,7 @@ public final class Peer {
         zab = ZabContext.of(
                 config.self,
                 config.standing,
+                config.hasConditionalCommits,
                 configurations,
                 config.limits(),
                 config.observers,

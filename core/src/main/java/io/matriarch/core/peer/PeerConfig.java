@@ -42,6 +42,7 @@ public final class PeerConfig {
     ObserverConfig observers = ObserverConfig.DEFAULT;
     ReplicationConfig replication = ReplicationConfig.DEFAULT;
     Standing standing = Standing.DEFAULT;
+    boolean hasConditionalCommits;
     MemoryBudget memory = MemoryBudget.UNLIMITED;
     long replicationBytes;
     int snapCount = 100_000;
@@ -91,6 +92,12 @@ public final class PeerConfig {
 
     public PeerConfig replication(ReplicationConfig value) {
         replication = value;
+        return this;
+    }
+
+    /** Sets whether this server sends and accepts conditional commits (ZAB-R40). */
+    public PeerConfig conditionalCommits(boolean value) {
+        hasConditionalCommits = value;
         return this;
     }
 

@@ -57,6 +57,7 @@ public final class PeerFixture {
     private MemoryBudget memory = MemoryBudget.UNLIMITED;
     private int sessionGrainMillis = TICK;
     private int snapCount = 100_000;
+    private boolean hasConditionalCommits;
     private final SessionRules sessionRules;
     private final boolean hasOracle;
     private final ObserverConfig observers;
@@ -177,6 +178,12 @@ public final class PeerFixture {
         return crashAndRestart();
     }
 
+    /** Restarts the server with {@code matriarch.conditionalCommits}. */
+    public PeerFixture withConditionalCommits() {
+        hasConditionalCommits = true;
+        return crashAndRestart();
+    }
+
     /** Restarts the server with these memory limits. */
     public PeerFixture with(MemoryBudget budget) {
         memory = budget;
@@ -231,6 +238,7 @@ public final class PeerFixture {
                         .withSessions(sessionRules, LocalSessions.MAX_SESSIONS))
                 .reconfig(reconfig)
                 .replication(replication)
+                .conditionalCommits(hasConditionalCommits)
                 .standing(standing)
                 .memory(memory)
                 .snapshots(snapCount, 4L << 30)

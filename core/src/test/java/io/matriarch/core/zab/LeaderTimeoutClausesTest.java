@@ -43,9 +43,9 @@ class LeaderTimeoutClausesTest {
     @Test
     void weAskForThemIfWeKnowThem() {
         assertThat(capabilitiesAsked(follower))
-                .isEqualTo(191 | Capabilities.KEEPS_ALIVE | Capabilities.EMPTY | Capabilities.COMMITS_IF_DURABLE);
+                .isEqualTo(191 | Capabilities.KEEPS_ALIVE | Capabilities.EMPTY);
         assertThat(capabilitiesAsked(new PeerFixture(1, 3)))
-                .isEqualTo(183 | Capabilities.EMPTY | Capabilities.COMMITS_IF_DURABLE);
+                .isEqualTo(183 | Capabilities.EMPTY);
     }
 
     private static int capabilitiesAsked(PeerFixture server) {

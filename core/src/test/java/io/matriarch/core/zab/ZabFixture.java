@@ -33,6 +33,7 @@ public final class ZabFixture {
         return ZabContext.of(
                 self,
                 Standing.DEFAULT,
+                false,
                 configurations,
                 Limits.ofTicks(100, 10, 4),
                 ObserverConfig.DEFAULT,

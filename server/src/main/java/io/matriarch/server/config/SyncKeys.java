@@ -6,9 +6,16 @@ import static io.matriarch.server.config.Key.Source.FILE;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.server.config.Key.Feature;
+import io.matriarch.server.internal.Internal;
 
-/** The settings for the synchronization of lagging servers. */
-final class SyncKeys {
+/**
+ * The settings for replication, and for the synchronization of lagging servers.
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
+public final class SyncKeys {
     static final Section SECTION = new Section("Synchronization", ENSEMBLE);
 
     static final Key<Integer> COMMIT_LOG_COUNT = SECTION.integer(
@@ -42,6 +49,12 @@ final class SyncKeys {
             .lenient()
             .doc("Observers are rejected while this many servers are receiving a diff.")
             .explain("observers wait while {} servers are receiving a diff");
+    public static final Key<Boolean> CONDITIONAL_COMMITS = SECTION.bool("matriarch.conditionalCommits", false)
+            .doc("If true on the leader and on a follower, that follower [confirms a write one round trip sooner]"
+                    + "(../guide/multi-site.md#conditional-commits). Plain reads at other servers then miss it more often.")
+            .explain(
+                    "a follower may confirm a write before the other servers have applied it",
+                    "a follower confirms a write after the leader has committed it, as in ZooKeeper");
     static final Key<Integer> LAST_COUNTER = SECTION.integer("testingonly.lastCounter", 0, "")
             .from(FILE)
             .partOf(Feature.ALWAYS)

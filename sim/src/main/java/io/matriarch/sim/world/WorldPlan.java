@@ -599,6 +599,15 @@ record WorldPlan(
         return isUnlike ? replication.withWindow(UNLIKE_WINDOW, sid % 2 == 0 ? 0 : -1) : replication;
     }
 
+    /**
+     * Returns whether the server has {@code matriarch.conditionalCommits}. A quarter of the drawn runs have it nowhere, and a quarter on
+     * every other server. Scripted runs have the default.
+     */
+    private boolean hasConditionalCommits(int sid) {
+        long variant = meanFaultNanos / MILLI % 4;
+        return variant > 1 || (variant == 1 && sid % 2 == 1);
+    }
+
     /** Returns the expected content of /zookeeper/config on every server. */
     String configText() {
         return configuration().text();
@@ -626,6 +635,7 @@ record WorldPlan(
                 .hasOracle(hasOracle)
                 .observers(observing)
                 .replication(replicationOf(sid))
+                .conditionalCommits(hasConditionalCommits(sid))
                 .replicationBytes(replicationBytes())
                 .standing(standings.get(sid - 1));
     }

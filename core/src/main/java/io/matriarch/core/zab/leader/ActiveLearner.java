@@ -21,9 +21,7 @@ final class ActiveLearner implements LearnerState {
     /** The highest zxid that the learner has acknowledged. Everything up to it is durable there. It never decreases. */
     Zxid ackedThrough;
 
-    /** The last proposal for a request that this learner has forwarded, and its last conditional commit. */
-    Zxid lastRequested = Zxid.NONE;
-
+    /** The last conditional commit that this learner was sent. */
     Zxid conditionalCommit = Zxid.NONE;
     /** Whether a proposal is unacknowledged. If so, {@code owesSinceNanos} is the time of the last progress (ZAB-10.3). */
     boolean owesAck;

@@ -87,7 +87,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         boolean hasLocal = zab.clientService().sessionRules().hasLocal();
         this.leaderSessions = new LeaderSessions(zab.self(), sessions, hasLocal, zab.clock());
         this.commitment = new CommitTracker(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
-        this.conditionalCommits = new ConditionalCommits(zab.history(), links, commitment, synchronization, exit);
+        this.conditionalCommits = synchronization.conditionalCommits();
         this.proposer = new Proposer(
                 preparation(),
                 zab.history(),
@@ -376,7 +376,11 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     void advance() {
         closes.advance();
         if (!isRetired && !exit.isDue()) {
-            conditionalCommits.advance();
+            conditionalCommits.send(commitment);
+            if (conditionalCommits.releaseCommitted()) {
+                links.copy().forEach(synchronization::reconsider);
+            }
+            conditionalCommits.limitHold(exit);
         }
         pacer.advance();
         succession.advance();
@@ -489,6 +493,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         long expiry = proposer.isHolding() ? Long.MAX_VALUE : sessions.deadlineNanos();
         long own = Math.min(Math.min(nextQuorumCheckNanos, removals.deadlineNanos()), heartbeats.deadlineNanos());
         own = Math.min(own, Math.min(pingRounds.deadlineNanos(), pacer.deadlineNanos()));
+        own = Math.min(own, conditionalCommits.deadlineNanos());
         long rollOverNanos = rollOver == null ? Long.MAX_VALUE : rollOver.deadlineNanos();
         return Math.min(rollOverNanos, succession.deadlineNanos(Math.min(own, expiry)));
     }

@@ -34,13 +34,11 @@ final class LeaderSynchronization {
     private final LearnerLinks links;
     private final MemberTreeLimits treeLimits;
     private final SyncPlanner planner;
+    private final ConditionalCommits conditionalCommits;
 
     private long epoch;
     private boolean isEstablished;
     private boolean hasWarnedOf34;
-
-    /** No follower is synchronized until this zxid is committed (ZAB-R40); null if there is no such zxid. */
-    private @Nullable Zxid awaitedCommit;
 
     LeaderSynchronization(ZabContext zab, LearnerLinks links) {
         this.zab = zab;
@@ -51,6 +49,7 @@ final class LeaderSynchronization {
         this.links = links;
         this.treeLimits = new MemberTreeLimits(zab, links);
         this.planner = new SyncPlanner(zab);
+        this.conditionalCommits = new ConditionalCommits(zab, links);
     }
 
     /** Sets the epoch that learners are synchronized to. */
@@ -81,27 +80,13 @@ final class LeaderSynchronization {
         }
     }
 
-    void holdFollowersUntil(Zxid committed) {
-        if (committed.isAfter(history.lastCommitted())) {
-            awaitedCommit = committed;
-        }
-    }
-
-    boolean isFollowerHeld() {
-        return awaitedCommit != null
-                && links.hasAny(link -> !link.isObserver && link.state() instanceof LearnerState.AwaitingHistory);
-    }
-
-    void resumeIfCommitted() {
-        if (awaitedCommit != null && !awaitedCommit.isAfter(history.lastCommitted())) {
-            awaitedCommit = null;
-            links.copy().forEach(this::reconsider);
-        }
+    ConditionalCommits conditionalCommits() {
+        return conditionalCommits;
     }
 
     /** An observer is rejected if too many synchronizations of that kind are running. */
     private void start(LearnerLink link, LearnerState.AwaitingHistory learner) {
-        if (awaitedCommit != null && !link.isObserver) {
+        if (conditionalCommits.holds(link)) {
             return;
         }
         if (link.isOf34 && history.tree().hasNodesAbove34()) {
@@ -121,6 +106,7 @@ final class LeaderSynchronization {
             link.send(PacketType.DIFF, upTo.value(), null);
             sendHistory(link, sync, SyncStage.Method.DIFF);
         } else if (plan instanceof SyncPlan.Trunc trunc) {
+            conditionalCommits.requireKept(link, trunc.to());
             link.send(PacketType.TRUNC, trunc.to().value(), null);
             sendHistory(link, sync, SyncStage.Method.TRUNC);
         } else if (plan instanceof SyncPlan.FromLog fromLog) {
@@ -203,6 +189,7 @@ final class LeaderSynchronization {
 
     private void beginSnapshot(LearnerLink link, LearnerState.Synchronizing sync) {
         FrozenTree snapshot = history.tree().freeze();
+        conditionalCommits.requireKept(link, snapshot.zxid());
         out.trace(new TraceEvent.SnapshotTransferStarted(
                 link.sid, link.describe(), snapshot.zxid(), history.tree().nodeCount()));
         sync.enter(new SyncStage.SendingSnapshot());

@@ -167,9 +167,6 @@ final class Proposer {
                 : preparation.refuse(request, zxid, wallMillis, refusal);
         sessions.wrote(request.sessionId(), txn, zxid, origin);
         lastProposed = zxid;
-        if (origin != null && origin.state() instanceof ActiveLearner learner) {
-            learner.lastRequested = zxid;
-        }
         commitment.propose(Proposal.of(txn));
     }
 

@@ -205,9 +205,10 @@ final class LearnerSynchronization {
 
     static QuorumPacket greeting(ZabContext zab, ServerId leader) {
         long configVersion = zab.membership().committed().version();
+        boolean commitsIfDurable = zab.hasConditionalCommits() && !zab.isObserver() && !zab.observers().isServed();
         int capabilities = zab.capabilities()
                 | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
-                | (zab.isObserver() || zab.observers().isServed() ? 0 : Capabilities.COMMITS_IF_DURABLE)
+                | (commitsIfDurable ? Capabilities.COMMITS_IF_DURABLE : 0)
                 | (zab.membership().isReverted() ? Capabilities.REVERTED : 0)
                 | (zab.guard().isEmpty() ? Capabilities.EMPTY : 0);
         LearnerInfo us = new LearnerInfo(

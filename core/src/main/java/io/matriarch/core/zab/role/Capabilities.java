@@ -30,7 +30,7 @@ public final class Capabilities {
     /** Exchanges ensemble IDs in discovery, and understands ENSEMBLEID (ZAB-20). */
     public static final int IDENTIFIES = 128;
 
-    /** Sent only by a follower: it accepts COMMITIFDURABLE (ZAB-R40). */
+    /** Sent only by a follower with {@code matriarch.conditionalCommits}: it accepts COMMITIFDURABLE (ZAB-R40). */
     public static final int COMMITS_IF_DURABLE = 0x0100;
 
     /** Sent only by a learner: its configuration files were reverted, so it may have been a voter without knowing it (ADR 7). */

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  * The components that live as long as the peer and are shared by its successive roles.
  *
  * @param standing this server's leadership preference
+ * @param hasConditionalCommits whether this server sends and accepts conditional commits (ZAB-R40)
  * @param configurations the membership and the operations that change it
  * @param observers the settings for serving observers and for running as one
  * @param lateness the lateness of this server's timers, measured across roles
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
 public record ZabContext(
         ServerId self,
         Standing standing,
+        boolean hasConditionalCommits,
         Configurations configurations,
         Limits limits,
         ObserverConfig observers,
@@ -46,6 +48,7 @@ public record ZabContext(
     public static ZabContext of(
             ServerId self,
             Standing standing,
+            boolean hasConditionalCommits,
             Configurations configurations,
             Limits limits,
             ObserverConfig observers,
@@ -62,6 +65,7 @@ public record ZabContext(
         return new ZabContext(
                 self,
                 standing,
+                hasConditionalCommits,
                 configurations,
                 limits,
                 observers,

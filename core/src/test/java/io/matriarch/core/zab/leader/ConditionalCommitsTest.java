@@ -6,8 +6,13 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedClient;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -23,7 +28,11 @@ class ConditionalCommitsTest {
 
     /** The followers are servers 1, 2 and so on. */
     private void lead(int voters, int connected) {
-        leader = PeerFixture.withHistory(voters, voters).elected();
+        lead(PeerFixture.withHistory(voters, voters).withConditionalCommits(), connected);
+    }
+
+    private void lead(PeerFixture server, int connected) {
+        leader = server.elected();
         Zxid last = leader.status().lastLogged();
         followers = LongStream.rangeClosed(1, connected)
                 .mapToObj(sid -> leader.learner(sid).ofOursThatCommitsIfDurable())
@@ -45,15 +54,62 @@ class ConditionalCommitsTest {
     }
 
     @Test
-    void theWritersFollowerGetsOneAfterTheLeadersFsync() {
+    void everyFollowerGetsOneAfterTheLeadersFsync() {
         lead(3, 2);
         leader.holdStorage();
         Zxid write = writeAt(followers.get(0));
         assertThat(conditionalCommits(followers.get(0))).isEmpty();
         leader.stored().afterMillis(1);
         assertThat(conditionalCommits(followers.get(0))).containsExactly(write);
-        assertThat(conditionalCommits(followers.get(1))).isEmpty();
+        assertThat(conditionalCommits(followers.get(1))).containsExactly(write);
         assertThat(write.isAfter(leader.status().lastCommitted())).isTrue();
+    }
+
+    @Test
+    void byDefault_aLeaderSendsNone_andSynchronizesAReturningFollowerAtOnce() {
+        lead(PeerFixture.withHistory(3, 3), 2);
+        Zxid write = writeAt(followers.get(0));
+        assertThat(conditionalCommits(followers.get(0))).isEmpty();
+        followers.get(0).disconnects();
+        ScriptedLearner back = leader.learner(1).ofOurs().followerInfo(2).ackEpoch(2, write);
+        assertThat(back.takesSnapshot().packets(PacketType.NEWLEADER)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFollowerAsksForThemOnlyWithTheOption(boolean isOn) {
+        PeerFixture follower = PeerFixture.withHistory(1, 3);
+        (isOn ? follower.withConditionalCommits() : follower).turnsTo(3).accepts();
+        int capabilities = LearnerInfo.decode(
+                        follower.effects(Effect.SendPacket.class).get(0).packet().data())
+                .capabilities();
+        assertThat((capabilities & Capabilities.COMMITS_IF_DURABLE) != 0).isEqualTo(isOn);
+    }
+
+    @Test
+    void aFollowerThatNoneReliesOnIsNotHeld() {
+        lead(5, 3);
+        Zxid write = writeAt(followers.get(0));
+        followers.get(1).ack(write);
+        followers.get(1).disconnects();
+        ScriptedLearner late = leader.learner(4).ofOurs().followerInfo(1).ackEpoch(1, Zxid.of(1, 2));
+        assertThat(late.packets(PacketType.NEWLEADER)).hasSize(1);
+    }
+
+    @Test
+    void aLeaderThatHoldsAFollowerSaysSo_andStepsDownAtTheHeartbeatTimeout() {
+        HeartbeatConfig heartbeat = new HeartbeatConfig(100, 200);
+        lead(PeerFixture.withHistory(3, 3).withConditionalCommits().with(heartbeat), 2);
+        Zxid write = writeAt(followers.get(0));
+        followers.get(0).disconnects();
+        leader.learner(1).ofOurs().followerInfo(2).ackEpoch(2, write);
+        assertThat(leader.traced(TraceEvent.Notice.class))
+                .singleElement()
+                .asString()
+                .contains("server 1", write.toString(), "matriarch.conditionalCommits");
+        assertThat(leader.afterMillis(heartbeat.minMillis() - 1).status().role())
+                .isEqualTo(PeerState.LEADING);
+        assertThat(leader.afterMillis(1).status().role()).isEqualTo(PeerState.LOOKING);
     }
 
     @Test

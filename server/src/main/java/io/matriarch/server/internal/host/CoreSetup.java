@@ -10,6 +10,7 @@ import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.server.config.AuditKeys;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.config.SyncKeys;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the core's configuration from the server's configuration. */
@@ -67,6 +68,7 @@ public final class CoreSetup {
                 .hasOracle(config.oracleFile().isPresent())
                 .observers(config.observers().core())
                 .replication(config.replication().withMaxTxnBytes(config.maxTxnBytes()))
+                .conditionalCommits(config.get(SyncKeys.CONDITIONAL_COMMITS))
                 .standing(config.leadership().standing())
                 .electionAlgorithm(config.leadership().algorithm());
     }
