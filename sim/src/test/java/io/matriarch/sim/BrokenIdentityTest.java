@@ -34,7 +34,7 @@ class BrokenIdentityTest {
 
     @Test
     void aStandaloneHistoryWithoutAnIdIsCaught() {
-        inMerges().isCaught(Defect.answers("zab.identity.StoredIdentity.isMarked", false));
+        inMerges().isCaught(Defect.answers("zab.identity.IdentityFiles.isMarked", false));
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code admissions} (ZAB-21). Its line has three hexadecimal words: the identity of this data directory, the {@link Provenance}
- * in its wire format, and a CRC-32.
+ * in its wire format, and a CRC-32. The word {@code copy} precedes the CRC while the history is a provisional copy.
  */
 final class AdmissionsFile {
     static final String NAME = "admissions";
@@ -35,10 +35,11 @@ final class AdmissionsFile {
         }
         String[] words = line.split(" ", -1);
         try {
-            if (words.length == 3) {
+            if (words.length == 3 || words.length == 4) {
                 DirectoryRecord record = new DirectoryRecord(
                         HexFormat.fromHexDigitsToLong(words[0]),
-                        Provenance.decode(new JuteReader(Bytes.wrap(HEX.parseHex(words[1])))));
+                        Provenance.decode(new JuteReader(Bytes.wrap(HEX.parseHex(words[1])))),
+                        words.length == 4);
                 if (line.equals(format(record))) {
                     return record;
                 }
@@ -62,7 +63,7 @@ final class AdmissionsFile {
         if (record != null && record.provenance().admissions().isComplete()) {
             Provenance known = record.provenance();
             write(new DirectoryRecord(
-                    record.directory(), known.with(known.admissions().incomplete())));
+                    record.directory(), known.with(known.admissions().incomplete()), record.isCopy()));
         }
     }
 
@@ -75,7 +76,8 @@ final class AdmissionsFile {
     private static String format(DirectoryRecord record) {
         Bytes data = record.provenance().encode();
         String text = HEX.toHexDigits(record.directory()) + " "
-                + HEX.formatHex(data.array(), data.offset(), data.offset() + data.length());
+                + HEX.formatHex(data.array(), data.offset(), data.offset() + data.length())
+                + (record.isCopy() ? " copy" : "");
         CRC32 crc = new CRC32();
         crc.update(text.getBytes(StandardCharsets.US_ASCII));
         return text + " " + Long.toHexString(crc.getValue());

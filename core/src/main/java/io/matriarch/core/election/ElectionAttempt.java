@@ -48,6 +48,9 @@ public interface ElectionAttempt {
     /** Called when an election connection to {@code peer} is established. */
     default void linkUp(ServerId peer) {}
 
+    /** Sends the current vote to {@code peer}, which needs the claim that goes with it. */
+    default void repeatVoteTo(ServerId peer) {}
+
     /** Runs the timers that are due. */
     void timePassed(Now now);
 

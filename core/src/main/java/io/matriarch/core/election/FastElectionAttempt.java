@@ -130,6 +130,11 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     @Override
+    public void repeatVoteTo(ServerId peer) {
+        announcements.sendIfVoter(peer);
+    }
+
+    @Override
     public void reconsider(Now now) {
         settle(now, new RulesChanged());
     }

@@ -7,6 +7,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.identity.Ballot;
 import io.matriarch.core.zab.identity.HistoryGuard;
 import io.matriarch.core.zab.leader.Leader;
+import io.matriarch.core.zab.learner.IncomingCopy;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.EnsembleId;
@@ -98,7 +99,7 @@ final class IntegrityChecks {
      * and can take a minute to repeat its own.
      */
     Map<ServerId, Notification> unrepeatedVotes() {
-        return guard.isEmpty() ? new TreeMap<>(unrepeatedVotes) : Map.of();
+        return guard.isUnjoined() ? new TreeMap<>(unrepeatedVotes) : Map.of();
     }
 
     /** The vote with which this server may start an election, given its vote for itself. */
@@ -135,11 +136,21 @@ final class IntegrityChecks {
         String cause = others.isEmpty()
                 ? "its history was never used"
                 : "server " + others.iterator().next() + " has other data";
+        String text = guard.holdsCopy()
+                ? "this server gives up its provisional copy, because a voter has data under another ensemble ID"
+                : "this server has no znodes, and starts over with an empty database, because " + cause;
+        zab.out().trace(new TraceEvent.Notice(TraceEvent.Topic.STORAGE, text));
+        guard.startOver(zab.out());
+    }
+
+    /** Makes a provisional copy this server's history. */
+    void install(IncomingCopy copy) {
+        copy.install();
         zab.out()
                 .trace(new TraceEvent.Notice(
                         TraceEvent.Topic.STORAGE,
-                        "this server has no znodes, and starts over with an empty database, because " + cause));
-        guard.startOver(zab.out());
+                        "this server holds a provisional copy of the data up to "
+                                + zab.history().lastLogged()));
     }
 
     IntegrityStatus status(@Nullable Leader leader) {
@@ -151,6 +162,7 @@ final class IntegrityChecks {
                 dispute.undecided(),
                 guard.foreign(),
                 zab.history().isTrusted() && !(ballot instanceof Ballot.Free),
+                guard.holdsCopy(),
                 ballot instanceof Ballot.Withheld withheld ? withheld.awaited() : List.of(),
                 leader == null ? List.of() : leader.uncountedVoters());
     }

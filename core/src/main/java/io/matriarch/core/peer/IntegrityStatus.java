@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param damage the damage that the server is waiting to have repaired; null if there is none
  * @param disputedZxid the transaction whose digest the server disputes; null if there is no open dispute
  * @param foreignPeers the members that belong to another ensemble, with its ID
- * @param isEmptyMember whether this server has no data, and may be a former member that has lost its disk
+ * @param isEmptyMember whether this server has no data of its own, and may be a former member that has lost its disk
+ * @param holdsCopy whether this server holds a provisional copy of another voter's data
  * @param awaitedVoters the voters that this empty server must hear from before it votes (ZAB-21)
  * @param uncountedVoters the empty voters that this elected server does not count until the other voters have connected (ZAB-21)
  */
@@ -25,6 +26,7 @@ public record IntegrityStatus(
         @Nullable Zxid disputedZxid,
         SortedMap<ServerId, EnsembleId> foreignPeers,
         boolean isEmptyMember,
+        boolean holdsCopy,
         List<ServerId> awaitedVoters,
         List<ServerId> uncountedVoters) {
     /** One sentence for each condition that needs an operator's attention. */
@@ -48,7 +50,8 @@ public record IntegrityStatus(
     /** Explains {@link #awaitedVoters}, without a subject. */
     public String awaitedSentence() {
         String names = names(awaitedVoters);
-        return "has no data, but its ensemble has. It does not vote until it has heard from " + names
+        String held = holdsCopy ? "has only a provisional copy of the data." : "has no data, but its ensemble has.";
+        return held + " It does not vote until it has heard from " + names
                 + ", which may have the only copy of some writes. Start " + names
                 + ", or use 'matriarch recover' on a server with"
                 + " data. To vote at once and risk those writes, create an empty file named initialize in its dataDir and restart it";

@@ -7,10 +7,12 @@ import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.zab.learner.IncomingCopy;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
@@ -34,6 +36,7 @@ final class Looking implements Role {
     private final EarlyLearners earlyLearners;
     private final EarlyConnection earlyConnection;
     private final EarlyVotes earlyVotes;
+    private final CopyFetcher copy;
 
     /** The time to enter read-only mode; Long.MAX_VALUE if that mode is disabled or already entered. */
     private long readOnlyNanos = Long.MAX_VALUE;
@@ -68,6 +71,7 @@ final class Looking implements Role {
         this.election = election;
         this.trigger = trigger;
         this.stage = new Delayed(zab.now().nanos());
+        this.copy = new CopyFetcher(zab);
         this.earlyLearners = new EarlyLearners(zab.out());
         this.earlyConnection = new EarlyConnection(zab, masters, before == null ? null : before.leader());
         this.earlyVotes =
@@ -101,6 +105,7 @@ final class Looking implements Role {
 
     private void vote() {
         if (integrity.isObsolete()) {
+            copy.abandon();
             integrity.startOver();
             return; // reloaded() starts again
         }
@@ -128,6 +133,7 @@ final class Looking implements Role {
     public void leave(String reason) {
         zab.clientService().endReadOnly(reason);
         abandonConnector(reason);
+        copy.abandon();
         earlyConnection.end(reason);
         boolean isLeading = next instanceof Next.Become become && become.role() instanceof Leading;
         if (stage instanceof Voting voting) {
@@ -192,7 +198,38 @@ final class Looking implements Role {
             next = new Next.Become(
                     following, "joined server " + following.zabRole().learnerMaster());
         }
+        if (decision == null && voting.ownVote.equals(Vote.OF_EMPTY_VOTER)) {
+            advanceCopy();
+        }
         return next;
+    }
+
+    /**
+     * Starts or installs a provisional copy. Called only while this server neither votes nor joins a leader, so that no election or leader
+     * sees its history change. A copy that has started continues meanwhile, because that election can fail.
+     */
+    private void advanceCopy() {
+        IncomingCopy complete = copy.takeComplete();
+        if (complete == null) {
+            copy.advance();
+        } else {
+            restartVote("this server has copied another voter's data", () -> integrity.install(complete));
+        }
+    }
+
+    @Override
+    public void copyReceived(ServerId from, CopyMessage response) {
+        copy.received(from, response);
+    }
+
+    @Override
+    public void snapshotPieceWritten(long snapshotId) {
+        copy.pieceWritten(snapshotId);
+    }
+
+    @Override
+    public void electionLinkDown(ServerId peer) {
+        copy.electionLinkDown(peer);
     }
 
     @Override
@@ -221,6 +258,10 @@ final class Looking implements Role {
                 adoptConfiguration(n);
                 deliver(attempt -> attempt.received(now, from, n));
             }
+            // A server that withholds its vote responds to none, but an empty voter can do nothing without its claim.
+            if (zab.guard().owesClaim(from) && zab.verifier().isVoter(from)) {
+                deliver(attempt -> attempt.repeatVoteTo(from));
+            }
         }
     }
 
@@ -235,10 +276,16 @@ final class Looking implements Role {
             return;
         }
         if (integrity.isObsolete() || !ownVote().equals(voting.ownVote) || integrity.bars(voting.attempt.candidate())) {
-            withdraw("this server's own vote has changed");
-            begin();
-            integrity.unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));
+            restartVote("this server's own vote has changed", () -> {});
         }
+    }
+
+    /** Withdraws the vote, runs {@code change}, and votes again. */
+    private void restartVote(String reason, Runnable change) {
+        withdraw(reason);
+        change.run();
+        begin();
+        integrity.unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));
     }
 
     private ElectionAttempt start(String why) {
@@ -305,6 +352,7 @@ final class Looking implements Role {
         if (integrity.dispute().timePassed(now)) {
             begin();
         }
+        copy.timePassed(now);
         deliver(attempt -> runTimers(now, attempt));
     }
 
@@ -336,7 +384,7 @@ final class Looking implements Role {
         long electionNanos = stage instanceof Voting voting
                 ? voting.attempt.deadlineNanos()
                 : integrity.dispute().deadlineNanos();
-        return Math.min(Math.min(own, readOnlyNanos), electionNanos);
+        return Math.min(Math.min(own, readOnlyNanos), Math.min(electionNanos, copy.deadlineNanos()));
     }
 
     // --- leading -------------------------------------------------------------------------------------------------

@@ -31,6 +31,7 @@ import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.election.CopyMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Peer {
     private final HandOverPreparation preparation;
     private final OraclePoller oracle;
     private final IntegrityChecks integrity;
+    private final CopySender copies;
 
     private boolean isStarted;
     private boolean isHalted;
@@ -111,6 +113,7 @@ public final class Peer {
         LearnerMasters masters = new LearnerMasters(zab.membership(), zab.observers(), new Random(root.nextLong()));
         preparation = new HandOverPreparation(zab, masters);
         integrity = new IntegrityChecks(zab, election, snapshots);
+        copies = new CopySender(zab);
         roles = new RoleChanges(zab, election, masters, integrity, preparation, oracle);
         zab.history().showConfig(zab.now());
     }
@@ -166,6 +169,7 @@ public final class Peer {
                 stop();
             }
         }
+        copies.limitMemory();
         oracle.stepped(zab.now(), roles.role());
         if (!isHalted) {
             integrity.stepped(roles.role().zabRole().isServing());
@@ -382,6 +386,8 @@ public final class Peer {
         public void on(Event.ElectionLinkDown event) {
             // A lost connection does not show that the peer is down. Only a refused reconnect does.
             integrity.forget(event.peer());
+            copies.end(event.peer());
+            role().electionLinkDown(event.peer());
             roles.reconsiderVote();
         }
 
@@ -480,6 +486,7 @@ public final class Peer {
             snapshots.pieceWritten(event.snapshotId());
             restoration.pieceWritten(event.snapshotId());
             role().zabRole().snapshotPieceWritten(event.snapshotId());
+            role().snapshotPieceWritten(event.snapshotId());
         }
 
         @Override
@@ -506,7 +513,13 @@ public final class Peer {
 
         @Override
         public void on(Event.OfRepair event) {
-            if (integrity.repair().take(event, role() instanceof Looking) && role() instanceof Looking looking) {
+            if (event instanceof Event.RepairReceived received && received.message() instanceof CopyMessage message) {
+                if (message instanceof CopyMessage.Request request) {
+                    copies.requested(received.from(), request);
+                } else {
+                    role().copyReceived(received.from(), message);
+                }
+            } else if (integrity.repair().take(event, role() instanceof Looking) && role() instanceof Looking looking) {
                 looking.repaired();
             }
         }

@@ -17,8 +17,18 @@ public record HistoryOrigin(
     /** An ordinary member of an ensemble. */
     public static final HistoryOrigin MEMBER = new HistoryOrigin(StandaloneMark.NONE, false, null);
 
-    /** The content of the file {@code admissions}: the random identity of this data directory, and the provenance of its history. */
-    public record DirectoryRecord(long directory, Provenance provenance) {}
+    /**
+     * The content of the file {@code admissions}.
+     *
+     * @param directory the random identity of this data directory
+     * @param isCopy whether the history is a provisional copy, which may lack writes that this server has acknowledged
+     */
+    public record DirectoryRecord(long directory, Provenance provenance, boolean isCopy) {
+        /** The record of a server that holds no provisional copy. */
+        public DirectoryRecord(long directory, Provenance provenance) {
+            this(directory, provenance, false);
+        }
+    }
 
     /**
      * Marks a history that one server has continued without any other member.

@@ -104,7 +104,7 @@ class IdentityCrashTest {
     void aMemberThatLogsNothingAloneAlwaysReturnsAsItWas() {
         assertThat(afterCrashes(diskOf(1, ALL), PeerFixture::standalone))
                 .map(server -> lastOf(server).stored())
-                .containsOnly(new Stored(1, SHARED, ALL));
+                .containsOnly(new Stored(1, SHARED, ALL, true, false));
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
 
     /** Sends a repair message. A response is dropped while the previous one is still queued, which bounds the memory for a peer. */
     void send(RepairMessage message) {
-        boolean isResponse = message instanceof RepairMessage.Response;
+        boolean isResponse = message.isResponse();
         if (channel == null || (isResponse && isWritingResponse)) {
             return;
         }

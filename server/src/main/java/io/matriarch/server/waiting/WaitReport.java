@@ -14,6 +14,7 @@ import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
@@ -116,7 +117,9 @@ final class WaitReport {
         } else if (!integrity.awaitedVoters().isEmpty()) {
             text.append(". About this server: it ").append(integrity.awaitedSentence());
         } else if (integrity.isEmptyMember()) {
-            text.append(". About this server: it has no data, and waits for the other voters to elect a leader");
+            text.append(". About this server: it has ")
+                    .append(integrity.holdsCopy() ? "only a provisional copy of the data" : "no data")
+                    .append(", and waits for the other voters to elect a leader");
         } else if (status.role() == PeerState.LOOKING && members.isParticipant(self) && hasNoDatabase()) {
             text.append(". About this server: it ").append(NO_DATABASE);
         }
@@ -145,6 +148,11 @@ final class WaitReport {
 
     private static boolean hasNoDatabase(Notification notification) {
         return notification.state() == PeerState.LOOKING && notification.zxid().equals(Zxid.NONE);
+    }
+
+    private static boolean holdsCopy(Notification notification) {
+        HistoryClaim claim = notification.claim();
+        return claim != null && claim.stored() != null && claim.stored().isCopy();
     }
 
     /** Returns whether the only problem is that some voters have not responded yet. */
@@ -291,7 +299,10 @@ final class WaitReport {
         if (isFormerMember(notification)) {
             return "it has data from before this ensemble was recovered; stop it, run 'matriarch set-aside ZOO_CFG', and start it";
         }
-        if (hasNoDatabase(notification)
+        if (hasNoDatabase(notification) && holdsCopy(notification)) {
+            return "it has only a provisional copy of the data, and does not vote while a voter that may have newer data is"
+                    + " missing; check its log";
+        } else if (hasNoDatabase(notification)
                 && notification.claim() != null
                 && !notification.claim().isBlank()) {
             return "its data is damaged or disputed, so it cannot vote; check its log";

@@ -5,6 +5,7 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.HistoryOrigin.DirectoryRecord;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
@@ -18,6 +19,7 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ConnectResponse;
+import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
@@ -54,6 +56,9 @@ public final class ServerChecks {
     private final LookingChecks attempt;
 
     private boolean isDiskNew;
+
+    /** Whether the disk marks its history as a provisional copy, so that it still counts as new. */
+    private boolean holdsCopy;
 
     /** The record on this server's disk. */
     private Admissions admissions = Admissions.UNRECORDED;
@@ -143,6 +148,7 @@ public final class ServerChecks {
         epochs.diskLost();
         wire.diskLost();
         isDiskNew = true;
+        holdsCopy = false;
     }
 
     /** Returns false if this server would take {@code other} for new after the loss of its disk, which the fault model excludes. */
@@ -176,6 +182,10 @@ public final class ServerChecks {
             return;
         }
         log.recovered(found);
+        DirectoryRecord record = recovered.origin().record();
+        boolean wasCopy = holdsCopy;
+        holdsCopy = record != null && record.isCopy();
+        isDiskNew &= !wasCopy || holdsCopy || log.lastForced() == 0;
         epochs.check(log);
         isServing = false;
         require(
@@ -244,8 +254,13 @@ public final class ServerChecks {
         log.done(effect);
         if (effect instanceof Effect.StoreAdmissions store) {
             admissions = store.record().provenance().admissions();
+            isDiskNew &= !holdsCopy || store.record().isCopy() || log.lastForced() == 0;
+            holdsCopy = store.record().isCopy();
+        } else if (effect instanceof Effect.DiscardHistory) {
+            holdsCopy = false;
         }
         if (isDiskNew
+                && !holdsCopy
                 && (effect instanceof Effect.StoreCurrentEpoch
                         || (mayDiskLag && effect instanceof Effect.InstallSnapshot))) {
             isDiskNew = false;
@@ -335,6 +350,10 @@ public final class ServerChecks {
             }
         } else if (effect instanceof Effect.SendPacket send) {
             wire.sent(send.link(), send.packet());
+        } else if (effect instanceof Effect.SendRepair send
+                && send.message() instanceof CopyMessage.Piece piece
+                && piece.header() != null) {
+            log.snapshotSent(piece.header().lastLogged().value());
         } else if (effect instanceof Effect.SendConnectResponse send
                 && send.response().timeoutMillis() > 0) {
             welcomed(send.response().sessionId());

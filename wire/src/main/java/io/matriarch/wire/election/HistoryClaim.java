@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * optional: incarnation long | heard incarnation long | recipient is new boolean | has znodes boolean
  * optional: recipient is needed boolean
  * optional: currentEpoch long | last logged long | provenance
+ * optional: gives copies boolean | is a copy boolean
  * </pre>
  *
  * @param isBlank whether the sender has never stored a transaction, and so has nothing to lose
@@ -66,8 +67,16 @@ public record HistoryClaim(
      * The sender's own history. Its vote may describe that of another server.
      *
      * @param lastLogged {@link Zxid#NONE} if the history is damaged
+     * @param givesCopies whether the sender responds to a {@link CopyMessage.Request}
+     * @param isCopy whether the history is a provisional copy, which may lack writes that the sender has acknowledged
      */
-    public record Stored(long currentEpoch, Zxid lastLogged, Provenance provenance) {}
+    public record Stored(
+            long currentEpoch, Zxid lastLogged, Provenance provenance, boolean givesCopies, boolean isCopy) {
+        /** The history of a release without provisional copies. */
+        public Stored(long currentEpoch, Zxid lastLogged, Provenance provenance) {
+            this(currentEpoch, lastLogged, provenance, false, false);
+        }
+    }
 
     /** The sender's provenance, as far as its release reports one. */
     public Provenance provenance() {
@@ -113,7 +122,12 @@ public record HistoryClaim(
                         in.remaining() > 0 && in.readBoolean())
                 : null;
         Stored stored = presence != null && in.remaining() > 0
-                ? new Stored(in.readLong(), new Zxid(in.readLong()), Provenance.decode(in))
+                ? new Stored(
+                        in.readLong(),
+                        new Zxid(in.readLong()),
+                        Provenance.decode(in),
+                        in.remaining() > 0 && in.readBoolean(),
+                        in.remaining() > 0 && in.readBoolean())
                 : null;
         return new HistoryClaim(ensemble, isBlank, verified, dispute, presence, stored);
     }
@@ -140,6 +154,8 @@ public record HistoryClaim(
                 out.writeLong(stored.currentEpoch);
                 out.writeLong(stored.lastLogged.value());
                 stored.provenance.encode(out);
+                out.writeBoolean(stored.givesCopies);
+                out.writeBoolean(stored.isCopy);
             }
         }
     }

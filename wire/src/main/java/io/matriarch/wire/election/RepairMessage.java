@@ -6,7 +6,6 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,7 +20,7 @@ import java.util.List;
  * response: "MRP!" int | before long | predecessor long | count int | count buffers
  * </pre>
  */
-public sealed interface RepairMessage {
+public sealed interface RepairMessage permits RepairMessage.Request, RepairMessage.Response, CopyMessage {
     int REQUEST_MAGIC = 0x4D52503F;
     int RESPONSE_MAGIC = 0x4D525021;
 
@@ -33,6 +32,11 @@ public sealed interface RepairMessage {
 
     /** The body of one frame. */
     Bytes encode();
+
+    /** Whether this is a response, which may be as long as {@link #MAX_BYTES}. */
+    default boolean isResponse() {
+        return false;
+    }
 
     /**
      * Requests the records that precede {@code before} in its epoch. If {@code before} is the first zxid of its epoch, requests
@@ -63,6 +67,11 @@ public sealed interface RepairMessage {
             records = List.copyOf(records);
         }
 
+        @Override
+        public boolean isResponse() {
+            return true;
+        }
+
         /** The response of a server that has no intact copy. */
         public static Response unavailable(Zxid before) {
             return new Response(before, Zxid.NONE, List.of());
@@ -74,8 +83,7 @@ public sealed interface RepairMessage {
             out.writeInt(RESPONSE_MAGIC);
             out.writeLong(before.value());
             out.writeLong(predecessor.value());
-            out.writeInt(records.size());
-            records.forEach(out::writeBuffer);
+            RecordList.encode(records, out);
             return out.toBytes();
         }
     }
@@ -83,7 +91,7 @@ public sealed interface RepairMessage {
     /** Whether a frame holds a repair message rather than a notification. */
     static boolean isOne(Bytes body) {
         int magic = body.length() < Integer.BYTES ? 0 : new JuteReader(body).readInt();
-        return magic == REQUEST_MAGIC || magic == RESPONSE_MAGIC;
+        return magic == REQUEST_MAGIC || magic == RESPONSE_MAGIC || magic == CopyMessage.MAGIC;
     }
 
     /**
@@ -93,20 +101,12 @@ public sealed interface RepairMessage {
      */
     static RepairMessage decode(Bytes body) {
         JuteReader in = new JuteReader(body);
-        boolean isRequest = in.readInt() == REQUEST_MAGIC;
+        int magic = in.readInt();
+        if (magic == CopyMessage.MAGIC) {
+            return CopyMessage.decodeAfterMagic(in);
+        }
         Zxid before = new Zxid(in.readLong());
         Zxid other = new Zxid(in.readLong());
-        if (isRequest) {
-            return new Request(before, other);
-        }
-        List<Bytes> records = new ArrayList<>();
-        for (int count = in.readInt(); count > 0; count--) {
-            int length = in.readInt();
-            if (length < 1 || length > in.remaining()) {
-                throw new MalformedException("invalid record length: " + length + " bytes", in.position());
-            }
-            records.add(in.readRaw(length));
-        }
-        return new Response(before, other, records);
+        return magic == REQUEST_MAGIC ? new Request(before, other) : new Response(before, other, RecordList.decode(in));
     }
 }

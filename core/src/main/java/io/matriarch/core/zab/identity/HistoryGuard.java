@@ -9,7 +9,6 @@ import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
-import io.matriarch.wire.Admissions;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
@@ -19,11 +18,17 @@ import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** Holds a server's {@link HistoryState} and its peers' claims, and makes the transitions that elections and Zab cause. */
+/**
+ * Holds a server's {@link HistoryState} and its peers' claims. It passes them to the rules of this package, and stores the results in the
+ * order that a crash requires. It decides nothing itself.
+ */
 public final class HistoryGuard {
     private final History history;
     private final Epochs epochs;
@@ -35,11 +40,17 @@ public final class HistoryGuard {
     private final SortedMap<ServerId, PeerClaim> peers = new TreeMap<>();
     private final Map<ServerId, Long> incarnations = new TreeMap<>();
 
+    /** The peers with an incarnation that no claim of this server has repeated yet. */
+    private final Set<ServerId> unanswered = new TreeSet<>();
+
     private HistoryState state;
     private boolean isServing;
     private boolean isDeclaredNew;
 
-    /** A random number for each period in which this process is empty. Peers repeat it, which shows that their claim is current. */
+    /** Whether the history is a provisional copy. The stored mark outlasts this until a leader's history is durable. */
+    private boolean isCopy;
+
+    /** A random number for each period in which this process has not joined a leader. Peers repeat it, which shows that their claim is current. */
     private long incarnation;
 
     public HistoryGuard(
@@ -61,7 +72,8 @@ public final class HistoryGuard {
 
     /** Enters the state that the files show. Called at startup, and when they have been repaired. */
     public void open() {
-        state = stored.open(configurations);
+        state = stored.open(configurations, isDeclaredNew);
+        isCopy = stored.isCopy() && state.isUnjoined();
         reconsider();
     }
 
@@ -84,32 +96,31 @@ public final class HistoryGuard {
     }
 
     /** Whether this server has never joined a leader, as far as its disk shows. */
+    public boolean isUnjoined() {
+        return state.isUnjoined();
+    }
+
+    /** Whether this server has never joined a leader, and holds no provisional copy. */
     public boolean isEmpty() {
-        return state.isEmpty();
+        return state.isUnjoined() && !isCopy;
+    }
+
+    public boolean holdsCopy() {
+        return isCopy;
     }
 
     private Holding own() {
-        HistoryEnd end =
-                history.isTrusted() ? new HistoryEnd(epochs.current(), history.lastLogged()) : HistoryEnd.UNKNOWN;
-        return new Holding(content(), provenance(), end);
+        return own(provenance());
     }
 
-    private Content content() {
-        if (state.isEmpty()) {
-            return Content.EMPTY;
-        } else if (!history.isTrusted()) {
-            return history.isBlank() ? Content.EPOCH : Content.UNKNOWN;
-        }
-        // An ensemble whose znodes were all deleted is in use. On a single server, they only tested the installation.
+    private Holding own(Provenance reported) {
+        HistoryEnd end =
+                history.isTrusted() ? new HistoryEnd(epochs.current(), history.lastLogged()) : HistoryEnd.UNKNOWN;
         DataTree tree = history.tree();
-        boolean isUsed = !tree.isBare()
-                || (tree.hasEverHadZnodes() && !state.isUnshared())
-                || provenance().ensemble().recoveryEpoch() > 0
-                || history.pending().stream().anyMatch(HistoryGuard::writesZnode);
-        if (isUsed) {
-            return Content.ZNODES;
-        }
-        return history.isBlank() ? Content.EPOCH : Content.SESSIONS;
+        boolean hasZnodes = !tree.isBare() || history.pending().stream().anyMatch(HistoryGuard::writesZnode);
+        ClaimRules.Data data =
+                new ClaimRules.Data(history.isTrusted(), history.isBlank(), hasZnodes, tree.hasEverHadZnodes());
+        return new Holding(ClaimRules.content(state, isCopy, provenance(), data), reported, end);
     }
 
     private static boolean writesZnode(Proposal proposal) {
@@ -126,7 +137,7 @@ public final class HistoryGuard {
     }
 
     private void reconsider() {
-        if (state.isEmpty() || !history.lacksTree()) {
+        if (isEmpty() || !history.lacksTree()) {
             state = verdict().state();
         }
     }
@@ -136,7 +147,11 @@ public final class HistoryGuard {
     /** Records a notification. Called in every role. */
     public void heard(ServerId from, Notification n) {
         HistoryClaim.Presence presence = n.claim() == null ? null : n.claim().presence();
-        incarnations.put(from, presence == null ? 0 : presence.incarnation());
+        long theirs = presence == null ? 0 : presence.incarnation();
+        if (theirs != 0 && theirs != incarnations.getOrDefault(from, 0L)) {
+            unanswered.add(from);
+        }
+        incarnations.put(from, theirs);
         peers.put(from, PeerClaim.of(n, membership.self(), stored.directory(), incarnation));
         reconsider();
     }
@@ -145,25 +160,30 @@ public final class HistoryGuard {
     public void forget(ServerId peer) {
         peers.remove(peer);
         incarnations.remove(peer);
+        unanswered.remove(peer);
+    }
+
+    /** Whether {@code peer} has not joined a leader, and still lacks a current claim of this server. */
+    public boolean owesClaim(ServerId peer) {
+        return unanswered.contains(peer);
     }
 
     /** The claim for a notification to {@code to}. */
     public HistoryClaim claimFor(ServerId to) {
-        Holding own = own();
-        Provenance offered = offered();
-        boolean isVerified = history.isTrusted() && !history.digestAlarm().isInDoubt();
+        Holding offered = own(offered());
+        unanswered.remove(to);
+        long heard = incarnations.getOrDefault(to, 0L);
         return new HistoryClaim(
-                offered.ensemble(),
-                own.isBlank(),
-                isVerified ? history.lastInTree() : Zxid.NONE,
+                offered.provenance().ensemble(),
+                offered.isBlank(),
+                isVerified() ? history.lastInTree() : Zxid.NONE,
                 history.digestAlarm().dispute(),
-                new HistoryClaim.Presence(
-                        state.isEmpty() ? incarnation : 0,
-                        incarnations.getOrDefault(to, 0L),
-                        offered.admissions().isNew(to, Admissions.UNKNOWN),
-                        own.content() == Content.ZNODES,
-                        !membership.active().isQuorum(voter -> !voter.equals(to))),
-                new HistoryClaim.Stored(own.end().epoch(), own.end().zxid(), offered));
+                ClaimRules.presence(state, offered, incarnation, to, heard, membership.active()),
+                ClaimRules.stored(state, offered));
+    }
+
+    private boolean isVerified() {
+        return history.isTrusted() && !history.digestAlarm().isInDoubt();
     }
 
     /** The provenance that a server would receive if it joined this one now. */
@@ -172,7 +192,7 @@ public final class HistoryGuard {
     }
 
     public Ballot ballot() {
-        return state.isEmpty() && membership.isVoter() ? verdict().ballot() : new Ballot.Free();
+        return state.isUnjoined() && membership.isVoter() ? verdict().ballot() : new Ballot.Free();
     }
 
     /** Whether the last notification of {@code peer} must not count. */
@@ -206,8 +226,9 @@ public final class HistoryGuard {
         PeerClaim claim = peers.get(peer);
         return claim == null
                 || own().isBlank()
+                || isCopy != claim.holding().isCopy()
                 || (own().isUnused()
-                        ? claim.holding().content() == Content.ZNODES
+                        ? claim.holding().hasZnodes()
                         : claim.holding().isUnused());
     }
 
@@ -220,11 +241,35 @@ public final class HistoryGuard {
     public void startOver(EffectSink out) {
         state = state.to(HistoryState.NEW);
         epochs.forgetCurrent();
-        history.discard(out);
+        history.discard(out, isCopy);
         stored.discarded();
+        isCopy = false;
         isDeclaredNew = false;
         incarnation = nextId();
         peers.replaceAll((peer, claim) -> claim.outdated());
+    }
+
+    // --- provisional copies ---
+
+    /** The voter whose history this server should copy now; null if there is none. */
+    public @Nullable ServerId copySource() {
+        return state.isUnjoined() && membership.isVoter() ? CopyRules.source(situation()) : null;
+    }
+
+    /** Whether this server can give a copy of its history now. */
+    public boolean givesCopies() {
+        return history.whyUnusable() == null && isVerified() && CopyRules.givesCopies(state, own());
+    }
+
+    /** Whether a copy with this provenance and end may replace what this server holds. */
+    public boolean acceptsCopy(Provenance theirs, HistoryEnd end) {
+        return state.isUnjoined() && CopyRules.improves(own(), new Holding(Content.COPY, theirs, end));
+    }
+
+    /** Called before a provisional copy is stored. A crash must never leave the copy without its mark. */
+    public void takeCopy(Provenance theirs) {
+        stored.store(JoinRules.provenanceUnder(own(), false, theirs), true);
+        isCopy = true;
     }
 
     // --- leading ---
@@ -232,7 +277,7 @@ public final class HistoryGuard {
     /** Called when another server is about to receive this server's history. */
     public void endAlone() {
         if (state == HistoryState.ALONE) {
-            stored.store(stored.forked());
+            stored.store(stored.forked(), false);
             shared();
         }
     }
@@ -251,28 +296,32 @@ public final class HistoryGuard {
     /** Admits this server and its first followers, by their directories. Called before the leader stores currentEpoch. */
     public void lead(Map<ServerId, Long> followers) {
         if (state != HistoryState.ALONE) {
-            Admissions known =
-                    provenance().admissions().completed(membership.active().voters());
-            stored.store(provenance()
-                    .with(known.admit(membership.self(), firstDirectory()).including(followers)));
+            Map<ServerId, Long> quorum = new TreeMap<>(followers);
+            quorum.put(membership.self(), firstDirectory());
+            // The winner of an election has every write, so a provisional copy is now its own history.
+            stored.store(
+                    AdmissionRules.atEpochStart(
+                            provenance(), membership.active().voters(), quorum),
+                    false);
             joined();
         }
     }
 
-    /** Admits a follower, and the voters that it knows of, which may have joined while this leader was away. */
+    /** Admits a follower. */
     public void admit(ServerId voter, long directory) {
-        Admissions known = provenance().admissions().admit(voter, directory);
-        PeerClaim claim = peers.get(voter);
-        if (claim != null && !claim.holding().provenance().conflictsWith(provenance())) {
-            known = known.including(claim.holding().provenance().admissions().directories());
-        }
-        stored.store(provenance().with(known));
+        Holding theirs = holdingOf(voter);
+        stored.store(AdmissionRules.admit(provenance(), voter, directory, theirs == null ? null : theirs.provenance()));
     }
 
-    /** Records the voters of an established leader, a quorum of which has every write. */
+    private @Nullable Holding holdingOf(ServerId peer) {
+        PeerClaim claim = peers.get(peer);
+        return claim == null ? null : claim.holding();
+    }
+
+    /** Records the voters of an established leader. */
     public void recordVoters(SortedSet<ServerId> voters) {
         if (state != HistoryState.ALONE) {
-            stored.store(provenance().with(provenance().admissions().withVoters(voters)));
+            stored.store(AdmissionRules.recordVoters(provenance(), voters));
         }
     }
 
@@ -280,64 +329,57 @@ public final class HistoryGuard {
     public void shared() {
         state = state.to(HistoryState.MEMBER);
         stored.unmark();
+        if (stored.isCopy()) {
+            stored.store(provenance(), false);
+        }
     }
 
     private void joined() {
-        if (state.isEmpty()) {
+        isCopy = false;
+        if (state.isUnjoined()) {
             state = state.to(HistoryState.MEMBER);
         }
     }
 
     // --- following ---
 
-    /** The identity under which a leader admits this server. A replaced disk must never be recorded as the first one. */
+    /** The identity under which a leader admits this server. */
     public long firstDirectory() {
-        Admissions known = provenance().admissions();
-        boolean isFirst = state != HistoryState.LOST && known.isComplete();
-        return known.directories().getOrDefault(membership.self(), isFirst ? stored.directory() : Admissions.UNKNOWN);
+        return JoinRules.firstDirectory(state, provenance().admissions(), membership.self(), stored.directory());
     }
 
-    /** The ID to report to {@code leader}. Without one, this server receives a snapshot, and the leader cannot adopt its ID. */
+    /** The ID to report to {@code leader}. */
     public EnsembleId idFor(ServerId leader) {
-        Holding own = own();
-        PeerClaim claim = peers.get(leader);
-        boolean needsSnapshot = claim != null
-                && (own.isPrefixOf(claim.holding())
-                        || (state.isUnshared() && !claim.holding().hasId()));
-        return own.isBlank() || needsSnapshot ? EnsembleId.NONE : provenance().ensemble();
+        return JoinRules.reportedId(state, own(), holdingOf(leader));
     }
 
     /** Whether this server may accept the epoch of a leader. If so, the identity of its directory is durable before its promise. */
     public boolean accept(Provenance leader) {
-        if (state.isEmpty()) {
+        if (state.isUnjoined()) {
             stored.store(provenance());
         }
-        return own().mayFollow(leader);
+        return JoinRules.mayFollow(own(), leader);
     }
 
-    /** Whether only a snapshot can show if {@code leader}, which has no ID, continues what this server wrote alone. */
+    /** Whether this server needs a snapshot from {@code leader}, which has no ID, to compare the histories. */
     public boolean mustCompare(ServerId leader) {
-        PeerClaim claim = peers.get(leader);
-        return state.isUnshared() && claim != null && !claim.vote().zxid().equals(history.lastLogged());
+        return JoinRules.mustCompare(state, history.lastLogged(), peers.get(leader));
     }
 
-    /** Whether the leader's snapshot shows another history, where IDs could not. This server then takes an ID that shows it. */
+    /** Whether the leader's snapshot shows another history. This server then takes an ID that shows it. */
     public boolean refuse(Provenance leader, DataTree snapshot) {
-        boolean lacksId =
-                leader.ensemble().isKnown() && !provenance().ensemble().isKnown() && history.isTrusted();
-        if (!(lacksId || state.isUnshared()) || !history.tree().cannotLeadTo(snapshot)) {
+        if (!JoinRules.refusesSnapshot(
+                state, own(), leader, () -> history.tree().cannotLeadTo(snapshot))) {
             return false;
         }
-        stored.store(stored.forked());
+        stored.store(stored.forked(), false);
         state = state.to(HistoryState.FORKED);
         return true;
     }
 
     /** Called before the history of {@code leader} is stored. */
     public void join(ServerId leader, Provenance theirs) {
-        if (!state.isEmpty() && own().isBlank() && provenance().conflictsWith(theirs)) {
-            // If it stops now, it must return empty. With its old epoch, it would vote as a member of the leader's
-            // ensemble.
+        if (JoinRules.forgetsEpoch(state, own(), theirs)) {
             epochs.revertCurrent(0);
         }
         follow(leader, theirs);
@@ -345,9 +387,7 @@ public final class HistoryGuard {
 
     /** Takes the provenance of {@code leader}, whenever that changes. */
     public void follow(ServerId leader, Provenance theirs) {
-        // An ID outlives a leader without one, unless it was not earned by data or was based on a guess.
-        boolean keepsId = !theirs.ensemble().isKnown() && !own().isBlank() && !stored.isGuessed();
-        stored.store(provenance().following(keepsId ? provenance().with(theirs.admissions()) : theirs));
+        stored.store(JoinRules.provenanceUnder(own(), stored.isGuessed(), theirs));
         if (stored.isGuessed()) {
             stored.unmark();
         }

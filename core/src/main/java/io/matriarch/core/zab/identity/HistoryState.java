@@ -2,9 +2,9 @@ package io.matriarch.core.zab.identity;
 
 /** The relation of a server's data directory to the other servers. */
 enum HistoryState {
-    /** Empty, and no voter knows of an earlier disk. */
+    /** Has not joined a leader, and no voter knows of an earlier disk. It is empty, or holds a provisional copy. */
     NEW,
-    /** Empty, and a voter knows of an earlier disk, which may have acknowledged writes. */
+    /** Like NEW, but a voter knows of an earlier disk, which may have acknowledged writes. */
     LOST,
     /** Has joined a leader. Zab alone protects its writes. */
     MEMBER,
@@ -14,10 +14,10 @@ enum HistoryState {
     ORIGINAL,
     /** Like ORIGINAL, but another history is known to exist, whose servers may have no ID to show that. */
     FORKED,
-    /** Has no users' data, and is about to discard its history for one that has. */
+    /** Has no users' data of its own, and is about to discard its history for one that has. */
     OBSOLETE;
 
-    boolean isEmpty() {
+    boolean isUnjoined() {
         return this == NEW || this == LOST;
     }
 
@@ -29,8 +29,8 @@ enum HistoryState {
     HistoryState to(HistoryState next) {
         boolean isLegal =
                 switch (this) {
-                    case NEW -> next == LOST || next == MEMBER;
-                    case LOST, ALONE -> next == MEMBER;
+                    case NEW, LOST -> next == LOST || next == MEMBER || next == OBSOLETE;
+                    case ALONE -> next == MEMBER;
                     case MEMBER, ORIGINAL, FORKED -> next == MEMBER || next == FORKED || next == OBSOLETE;
                     case OBSOLETE -> next == NEW;
                 };

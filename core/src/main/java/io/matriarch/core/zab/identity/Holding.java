@@ -14,6 +14,8 @@ record Holding(Content content, Provenance provenance, HistoryEnd end) {
         SESSIONS,
         /** It has users' data. */
         ZNODES,
+        /** It has never joined a leader, and holds a provisional copy of another voter's history with users' data. */
+        COPY,
         /** It is damaged, or runs software that does not tell. */
         UNKNOWN
     }
@@ -28,6 +30,14 @@ record Holding(Content content, Provenance provenance, HistoryEnd end) {
         return isBlank() || content == Content.SESSIONS;
     }
 
+    boolean hasZnodes() {
+        return content == Content.ZNODES || isCopy();
+    }
+
+    boolean isCopy() {
+        return content == Content.COPY;
+    }
+
     boolean hasId() {
         return provenance.ensemble().isKnown();
     }
@@ -39,10 +49,5 @@ record Holding(Content content, Provenance provenance, HistoryEnd end) {
     /** Whether {@code other} was forked from this history, has all of it, and would win an election against it. */
     boolean isPrefixOf(Holding other) {
         return other.provenance.continues(provenance, end.zxid()) && other.end.isAfter(end);
-    }
-
-    /** Whether taking the history of {@code leader} loses nothing. */
-    boolean mayFollow(Provenance leader) {
-        return isBlank() || !provenance.conflictsWith(leader) || leader.continues(provenance, end.zxid());
     }
 }

@@ -18,6 +18,7 @@ import io.matriarch.wire.election.PeerState;
  * @param isCurrent whether the notification is from after this server became empty. A new connection first repeats an old one
  * @param callsUsNew whether the peer knows that this server has lost none of the peer's history
  * @param needsUs whether the peer's configurations, including a pending one, have no quorum without this server
+ * @param givesCopies whether the peer gives a provisional copy of its history
  */
 record PeerClaim(
         Holding holding,
@@ -26,7 +27,8 @@ record PeerClaim(
         boolean isSettled,
         boolean isCurrent,
         boolean callsUsNew,
-        boolean needsUs) {
+        boolean needsUs,
+        boolean givesCopies) {
 
     /** Reads a notification to the server {@code self}. */
     static PeerClaim of(Notification n, ServerId self, long directory, long incarnation) {
@@ -47,7 +49,8 @@ record PeerClaim(
                 n.state() != PeerState.LOOKING,
                 presence == null || presence.heardIncarnation() == incarnation,
                 callsUsNew,
-                presence != null && presence.isRecipientNeeded());
+                presence != null && presence.isRecipientNeeded(),
+                stored != null && stored.givesCopies());
     }
 
     private static Content contentOf(Notification n) {
@@ -56,6 +59,9 @@ record PeerClaim(
         if (claim != null && !claim.isBlank()) {
             if (presence == null || claim.verified().equals(Zxid.NONE)) {
                 return Content.UNKNOWN;
+            }
+            if (claim.stored() != null && claim.stored().isCopy()) {
+                return Content.COPY;
             }
             return presence.hasZnodes() ? Content.ZNODES : Content.SESSIONS;
         }
@@ -68,22 +74,31 @@ record PeerClaim(
         return claim != null || n.zxid().equals(Zxid.NONE) ? Content.EPOCH : Content.UNKNOWN;
     }
 
+    /** Whether the peer has the history of some leader, so that it can know of earlier disks. */
     boolean hasJoined() {
         return holding.content() != Content.EMPTY;
     }
 
     /** Whether the vote is at least as new as everything that the peer has acknowledged. */
     boolean isWitness() {
-        return isCurrent && hasJoined() && (isSettled || vote.isKnown());
+        return isCurrent && hasJoined() && !holding.isCopy() && (isSettled || vote.isKnown());
     }
 
     /** Whether the peer can have no write that its vote does not show. A damaged peer may still be repaired. */
     boolean hasReported() {
-        return isWitness() || (isCurrent && holding.isBlank());
+        return isWitness() || (isCurrent && (holding.isBlank() || holding.isCopy()));
+    }
+
+    /** The newest history that the peer is known to have or to support; unknown if its claim does not count. */
+    HistoryEnd newest() {
+        if (isWitness()) {
+            return vote;
+        }
+        return isCurrent && holding.isCopy() ? holding.end() : HistoryEnd.UNKNOWN;
     }
 
     /** This claim, after this server has become empty. */
     PeerClaim outdated() {
-        return new PeerClaim(holding, candidate, vote, isSettled, false, callsUsNew, needsUs);
+        return new PeerClaim(holding, candidate, vote, isSettled, false, callsUsNew, needsUs, givesCopies);
     }
 }

@@ -27,6 +27,11 @@ record Situation(
         return claim != null && test.test(claim);
     }
 
+    /** Whether the history of a connected voter, or this server's provisional copy, passes {@code test}. */
+    boolean anyHistory(Predicate<Holding> test) {
+        return (own.isCopy() && test.test(own)) || anyVoter(voter -> test.test(voter.holding()));
+    }
+
     /** Whether the claim of a connected voter passes {@code test}. */
     boolean anyVoter(Predicate<PeerClaim> test) {
         for (ServerId voter : membership.active().voters()) {

@@ -15,7 +15,7 @@ import io.matriarch.wire.Zxid;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The files {@code admissions}, {@code ensembleId} and {@code standalone}, and the state in which they let a server start. */
+/** Holds and writes the files {@code admissions}, {@code ensembleId} and {@code standalone}. {@link StartRules} interprets them. */
 final class StoredIdentity {
     private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
@@ -26,8 +26,9 @@ final class StoredIdentity {
 
     private Provenance provenance;
     private StandaloneMark mark;
+    private boolean isCopy;
 
-    /** The content of the files, which can differ from {@link #provenance} until the first {@link #store}. */
+    /** The content of the files, which can differ from the fields above until the first {@link #store}. */
     private EnsembleId storedId;
 
     private @Nullable DirectoryRecord storedRecord;
@@ -41,14 +42,8 @@ final class StoredIdentity {
         DirectoryRecord record = history.origin().record();
         this.storedRecord = record;
         this.directory = record == null ? spareDirectory : record.directory();
-        // Earlier releases and 'matriarch recover' change the ID and leave the record behind.
-        this.provenance = record != null && record.provenance().ensemble().equals(storedId)
-                ? record.provenance()
-                : Provenance.unrecorded(storedId);
-    }
-
-    private boolean isEmpty() {
-        return epochs.current() == 0 && history.isBlank();
+        this.provenance = StartRules.storedProvenance(record, storedId);
+        this.isCopy = StartRules.isStoredCopy(record, storedId);
     }
 
     long directory() {
@@ -59,61 +54,55 @@ final class StoredIdentity {
         return provenance;
     }
 
+    /** Whether a restart would find a provisional copy. */
+    boolean isCopy() {
+        return isCopy;
+    }
+
     /** Whether the history only looks as if an earlier release had written it standalone. */
     boolean isGuessed() {
         return mark.isGuessed();
     }
 
-    /** Determines the state of a server that has just loaded its history, and stores what follows from it. */
-    HistoryState open(Configurations configurations) {
-        if (history.isTrusted() && runsAlone(configurations)) {
-            Kind kind = configurations.rules().isStandalone() ? Kind.STANDALONE : Kind.ONLY_MEMBER;
-            Zxid shared = isMarked() ? sharedUpTo() : history.lastLogged();
-            long sharedEpoch = isMarked() ? mark.sharedEpoch() : epochs.current();
-            // Compat: earlier releases expect NONE for an ensemble of one without former peers.
-            boolean hadNoPeers = kind == Kind.ONLY_MEMBER && shared.equals(Zxid.ZERO);
-            mark = new StandaloneMark(-1, hadNoPeers ? Zxid.NONE : shared, kind, sharedEpoch);
-            return HistoryState.ALONE;
-        } else if (isOnlyMember(configurations.membership())) {
-            unmark();
-        }
-        return history.isTrusted() ? openAsMember() : stateOfMember();
+    private IdentityFiles files(Zxid last) {
+        return new IdentityFiles(provenance, mark, isCopy, epochs.current(), last, history.isBlank());
     }
 
-    private HistoryState openAsMember() {
+    /** Determines the state of a server that has just loaded its history, and stores what follows from it. */
+    HistoryState open(Configurations configurations, boolean isDeclaredNew) {
+        Membership membership = configurations.membership();
         Zxid last = history.lastLogged();
-        if (isMarked() && last.equals(sharedUpTo())) {
-            // It wrote nothing alone, so it is what it was before. Its later epochs could beat a longer history.
-            epochs.revertCurrent(mark.sharedEpoch());
+        if (isOnlyMember(membership)) {
+            boolean isReconfigured =
+                    configurations.mayChange() && membership.committed().version() > 0;
+            if (history.isTrusted() && StartRules.runsAlone(files(last), isReconfigured)) {
+                Kind kind = configurations.rules().isStandalone() ? Kind.STANDALONE : Kind.ONLY_MEMBER;
+                mark = StartRules.markAlone(files(last), kind);
+                return HistoryState.ALONE;
+            }
             unmark();
-        } else if (isMarked()) {
-            store(forked());
-        } else if (provenance.start().isAfter(last) && !isEmpty()) {
-            // It stopped after it stored a new ID, and before it stored the snapshot that belongs to that ID.
-            provenance = Provenance.unrecorded(provenance.parent());
+        }
+        if (history.isTrusted()) {
+            openAsMember(files(last));
+        }
+        IdentityFiles files = StartRules.withoutStaleRecord(files(last));
+        provenance = files.provenance();
+        isCopy = files.isCopy();
+        boolean isUnshared = history.isTrusted() && StartRules.isUnshared(files);
+        return StartRules.state(files, isUnshared, membership.self(), directory, isDeclaredNew);
+    }
+
+    private void openAsMember(IdentityFiles before) {
+        IdentityFiles after = StartRules.asMember(before, this::fingerprint);
+        if (!after.mark().equals(mark)) {
+            epochs.revertCurrent(after.currentEpoch());
+            unmark();
+        } else if (before.isMarked()) {
+            store(after.provenance(), after.isCopy());
+        } else {
+            provenance = after.provenance();
             storeId(provenance.ensemble());
         }
-        if (!mark.covers(last) || mark.isGuessed()) {
-            return stateOfMember();
-        }
-        return sharedUpTo().equals(Zxid.ZERO) ? HistoryState.ORIGINAL : HistoryState.FORKED;
-    }
-
-    private HistoryState stateOfMember() {
-        boolean isJustRecovered = epochs.current() > 0
-                && epochs.current() == provenance.ensemble().recoveryEpoch();
-        if (isEmpty() || (isJustRecovered && !provenance.admissions().isComplete())) {
-            provenance = Provenance.founded(provenance.ensemble());
-        }
-        return isEmpty() ? HistoryState.NEW : HistoryState.MEMBER;
-    }
-
-    /** Members that a reconfiguration has removed cannot continue without this server, so its history stays theirs. */
-    private boolean runsAlone(Configurations configurations) {
-        boolean isAgreed = configurations.mayChange()
-                && configurations.membership().committed().version() > 0;
-        return isOnlyMember(configurations.membership())
-                && (!isAgreed || (isMarked() && !mark.sharedUpTo().equals(Zxid.NONE)));
     }
 
     static boolean isOnlyMember(Membership membership) {
@@ -122,18 +111,10 @@ final class StoredIdentity {
                 && membership.isVoter();
     }
 
-    private boolean isMarked() {
-        return mark.epoch() >= epochs.current();
-    }
-
-    private Zxid sharedUpTo() {
-        return mark.sharedUpTo().equals(Zxid.NONE) ? Zxid.ZERO : mark.sharedUpTo();
-    }
-
-    /** Extends the mark to acceptedEpoch, so that it is durable before currentEpoch and the writes of that epoch. */
     void markAlone() {
-        if (mark.epoch() < epochs.accepted() && epochs.accepted() > 0) {
-            mark = new StandaloneMark(epochs.accepted(), mark.sharedUpTo(), mark.kind(), mark.sharedEpoch());
+        StandaloneMark extended = StartRules.extendMark(mark, epochs.accepted());
+        if (extended.epoch() != mark.epoch()) {
+            mark = extended;
             gate.storeStandaloneMark(mark);
         }
     }
@@ -145,23 +126,18 @@ final class StoredIdentity {
         }
     }
 
-    /** The provenance under which other servers receive what this server wrote alone. Only exact copies derive the same ID. */
+    /** The provenance under which other servers receive what this server wrote alone. */
     Provenance forked() {
+        return StartRules.forked(files(history.lastInTree()), fingerprint());
+    }
+
+    private long fingerprint() {
         DataTree tree = history.tree();
         long hash = mix(mix(0, history.lastInTree().value()), tree.digest());
         for (long session : new TreeSet<>(tree.sessions().keySet())) {
             hash = mix(hash, session);
         }
-        EnsembleId former = provenance.ensemble();
-        boolean staysRelated = former.recoveryEpoch() > 0 || (former.isKnown() && mark.kind() == Kind.ONLY_MEMBER);
-        EnsembleId id = staysRelated ? former.relative((int) hash) : new EnsembleId(hash | 1);
-        // An ID that was derived at an earlier start, and never shared, is not the parent.
-        boolean isDerived =
-                id.equals(former) || (isMarked() && provenance.start().isAfter(sharedUpTo()));
-        Provenance parent = isDerived ? provenance.with(provenance.parent()) : provenance;
-        return id.equals(former) && provenance.admissions().isComplete()
-                ? provenance
-                : parent.forked(id, sharedUpTo(), history.lastInTree());
+        return hash;
     }
 
     private static long mix(long hash, long value) {
@@ -171,13 +147,20 @@ final class StoredIdentity {
 
     /** Stores whatever has changed. Promises that are made after this call wait until it is durable. */
     void store(Provenance next) {
+        store(next, isCopy);
+    }
+
+    /** Like {@link #store(Provenance)}, and also sets or clears the mark of a provisional copy. */
+    void store(Provenance next, boolean isNowCopy) {
         provenance = next;
+        isCopy = isNowCopy;
         boolean isStored = storedRecord == null
-                ? next.equals(Provenance.unrecorded(next.ensemble()))
+                ? !isCopy && next.equals(Provenance.unrecorded(next.ensemble()))
                 : storedRecord.directory() == directory
+                        && storedRecord.isCopy() == isCopy
                         && storedRecord.provenance().equals(next);
         if (!isStored) {
-            storedRecord = new DirectoryRecord(directory, next);
+            storedRecord = new DirectoryRecord(directory, next, isCopy);
             gate.storeAdmissions(storedRecord);
         }
         storeId(next.ensemble());
@@ -195,6 +178,6 @@ final class StoredIdentity {
         mark = StandaloneMark.NONE;
         storedId = EnsembleId.NONE;
         storedRecord = null;
-        store(Provenance.founded(EnsembleId.NONE));
+        store(Provenance.founded(EnsembleId.NONE), false);
     }
 }

@@ -98,7 +98,17 @@ final class SurvivalRules {
     }
 
     private boolean hasOtherZnodes(PeerClaim claim) {
-        return claim.holding().content() == Content.ZNODES && differs(claim.holding());
+        return claim.holding().hasZnodes() && differs(claim.holding());
+    }
+
+    /**
+     * Whether this server gives up its provisional copy, because a voter has users' data under another identity. That follows a recovery,
+     * for example. A copy must never keep a server out where an empty one would join.
+     */
+    boolean isCopySuperseded() {
+        return own.isCopy()
+                && situation.anyVoter(voter -> voter.holding().content() == Content.ZNODES
+                        && (own.conflictsWith(voter.holding()) || (voter.holding().hasId() && !own.hasId())));
     }
 
     // --- the exception: servers without an ID, such as ZooKeeper's, show only an epoch and a zxid ---

@@ -11,6 +11,8 @@ import java.util.Set;
  *
  * <p>An election is safe because its quorum meets the quorum of every write. A voter that has lost its disk, or was added since that write,
  * breaks this argument. It restores it by hearing from a witness in every such quorum, and supporting no older history than theirs.
+ *
+ * <p>A provisional copy lifts no restriction, and its holder is not a witness. It only counts when the newest history is chosen.
  */
 final class VotingRules {
     private final Situation situation;
@@ -34,15 +36,15 @@ final class VotingRules {
         }
         // An outdated claim can neither prove nor disprove the loss of a disk.
         boolean mayBeLost = hasLostDisk() || situation.anyVoter(voter -> voter.hasJoined() && !voter.isCurrent());
-        if (situation.isDeclaredNew() || !(mayBeLost || situation.anyVoter(this::predatesUs))) {
+        if (situation.isDeclaredNew() || !(mayBeLost || isAdded())) {
             return new Ballot.Free();
         }
-        boolean mayMissWrite = situation.anyVoter(voter -> predatesUs(voter) && lacksWitness(formerVoters(voter)))
+        boolean mayMissWrite = situation.anyHistory(held -> predatesUs(held) && lacksWitness(formerVoters(held)))
                 || (mayBeLost && membership.isQuorumOfEither(voter -> !vouches(voter)));
         List<ServerId> absent = membership.active().voters().stream()
                 .filter(voter -> !hasReported(voter) && membership.active().weight(voter) > 0)
                 .filter(voter -> mayBeLost
-                        || situation.anyVoter(claim -> formerVoters(claim).contains(voter)))
+                        || situation.anyHistory(held -> formerVoters(held).contains(voter)))
                 .toList();
         if (mayMissWrite && !absent.isEmpty()) {
             return new Ballot.Withheld(absent);
@@ -50,15 +52,21 @@ final class VotingRules {
             return new Ballot.Withheld(List.of());
         }
         HistoryEnd floor = floor();
-        return floor.isKnown() ? new Ballot.Restricted(floor) : new Ballot.Free();
+        boolean hasNewest = situation.own().isCopy() && !floor.isAfter(situation.own().end());
+        return floor.isKnown() && !hasNewest ? new Ballot.Restricted(floor) : new Ballot.Free();
     }
 
-    private boolean predatesUs(PeerClaim claim) {
-        return claim.holding().provenance().admissions().predates(situation.self());
+    /** Whether this server became a voter after the last leader of some history was established. */
+    boolean isAdded() {
+        return situation.anyHistory(this::predatesUs);
     }
 
-    private static Set<ServerId> formerVoters(PeerClaim claim) {
-        return claim.holding().provenance().admissions().voters();
+    private boolean predatesUs(Holding held) {
+        return held.provenance().admissions().predates(situation.self());
+    }
+
+    private static Set<ServerId> formerVoters(Holding held) {
+        return held.provenance().admissions().voters();
     }
 
     /** Whether some majority of {@code voters} has no witness. */
@@ -73,17 +81,17 @@ final class VotingRules {
     }
 
     /** A witness of one history says nothing about the writes of another. */
-    private boolean doWitnessesDiffer() {
+    boolean doWitnessesDiffer() {
         return situation.anyVoter(one -> situation.anyVoter(
-                other -> !one.holding().mayFollow(other.holding().provenance())
-                        && !other.holding().mayFollow(one.holding().provenance())));
+                other -> !JoinRules.mayFollow(one.holding(), other.holding().provenance())
+                        && !JoinRules.mayFollow(other.holding(), one.holding().provenance())));
     }
 
     /**
-     * The newest history of a witness. A server that is being added cannot be elected, so its uncommitted proposals must not count (ADR 7,
+     * The newest history of a witness or a provisional copy. A server that is being added cannot be elected, so its uncommitted proposals must not count (ADR 7,
      * rule 3). A later epoch can have commits only if its leader knows a newer configuration, which its notification would carry.
      */
-    private HistoryEnd floor() {
+    HistoryEnd floor() {
         HistoryEnd newest = newestIn(membership.active());
         HistoryEnd electable = newestIn(membership.ofCommitted());
         boolean hasAllCommits = !membership.ofCommitted().isQuorum(voter -> !isWitness(voter))
@@ -95,11 +103,8 @@ final class VotingRules {
         HistoryEnd newest = HistoryEnd.UNKNOWN;
         for (ServerId voter : verifier.voters()) {
             PeerClaim claim = situation.peers().get(voter);
-            if (claim != null
-                    && claim.isWitness()
-                    && verifier.weight(voter) > 0
-                    && claim.vote().isAfter(newest)) {
-                newest = claim.vote();
+            if (claim != null && verifier.weight(voter) > 0 && claim.newest().isAfter(newest)) {
+                newest = claim.newest();
             }
         }
         return newest;

@@ -1,6 +1,7 @@
 /**
  * Decides whose data survives (ZAB-20) and who may vote (ZAB-21). ADR 19 argues why the rules are safe and live.
  *
- * <p>{@code Verdict.of} is the pure function that holds the rules. {@code HistoryGuard} collects its inputs and applies its result.
+ * <p>Each rule is a pure function in a class named {@code *Rules}, and ZAB-22 lists them. {@code HistoryGuard} collects their inputs and
+ * applies their results. The exhaustive model in the tests calls the same functions.
  */
 package io.matriarch.core.zab.identity;

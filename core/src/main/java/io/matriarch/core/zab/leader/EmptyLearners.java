@@ -32,12 +32,12 @@ final class EmptyLearners {
 
     /** Records an ACKEPOCH, and returns whether it must not count yet. */
     boolean holds(LearnerLink link, Zxid logEnd, int reportedEpoch) {
-        boolean isEmpty = reportedEpoch == 0 && logEnd.equals(Zxid.ZERO);
-        boolean isHeld = isEmpty
-                && !link.isObserver
-                && (!link.has(Capabilities.EMPTY) || isAddedVoterAwaited())
+        boolean reportsNothing = reportedEpoch == 0 && logEnd.equals(Zxid.ZERO);
+        boolean isHeld = !link.isObserver
+                && reportedEpoch != AckEpoch.DO_NOT_COUNT
+                && !logEnd.equals(Zxid.NONE)
                 && zab.membership().committed().isParticipant(link.sid)
-                && !admission.isNew(link);
+                && admission.mustAwaitVoters(link, reportsNothing, isAddedVoterAwaited());
         if (isHeld) {
             held.add(link.sid);
             if (link.has(Capabilities.EMPTY)) {

@@ -1,9 +1,10 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.zab.identity.AdmissionRules;
+import io.matriarch.core.zab.identity.Applicant;
 import io.matriarch.core.zab.identity.HistoryGuard;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.Admissions;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
@@ -37,9 +38,9 @@ final class LearnerAdmission {
     /** Drops a learner whose history belongs to another ensemble, or predates a recovery. Returns whether it may continue. */
     boolean screen(LearnerLink link) {
         EnsembleId own = (link.isTool() ? provenance() : guard.offered()).ensemble();
-        if (link.ensemble.conflictsWith(own)) {
+        if (AdmissionRules.isOfOtherEnsemble(own, applicant(link))) {
             links.drop(link, link.who() + " belongs to another ensemble, " + link.ensemble);
-        } else if (own.isFormerEpoch(link.acceptedEpoch) && !link.has(Capabilities.EMPTY)) {
+        } else if (AdmissionRules.isFormerMember(own, applicant(link))) {
             links.drop(
                     link,
                     link.who() + " has data of epoch " + link.acceptedEpoch
@@ -48,12 +49,12 @@ final class LearnerAdmission {
         return links.has(link);
     }
 
-    /** Called on the leader before LEADERINFO. Without the learner's ID, a rolling upgrade could give one history two IDs. */
+    /** Called on the leader before LEADERINFO. */
     void greeted(LearnerLink link) {
         if (!link.isTool() || link.directory != null) {
             guard.endAlone();
         }
-        if (!provenance().ensemble().isKnown() && !zab.history().isBlank() && link.ensemble.isKnown()) {
+        if (AdmissionRules.adoptsId(provenance().ensemble(), zab.history().isBlank(), applicant(link))) {
             guard.adoptId(link.ensemble);
             hasAdoptedId = true;
         }
@@ -65,25 +66,27 @@ final class LearnerAdmission {
         if (link.isBackup() && link.directory == null) {
             return;
         }
-        EnsembleId own = hasAdoptedId ? EnsembleId.NONE : provenance().ensemble();
-        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own);
-        // A snapshot is installed atomically. After part of a DIFF, a server would vote without writes that it must
-        // have.
-        boolean isRestricted = link.directory != null
-                && (link.has(Capabilities.EMPTY) || link.isOfUnknownHistory)
-                && canVote(link)
-                && (!isNew(link) || provenance().admissions().predates(link.sid));
-        link.oldestForDiff =
-                isRestricted ? zab.history().lastLogged() : provenance().start();
+        Applicant learner = applicant(link);
+        link.isOfUnknownHistory = AdmissionRules.isOfUnknownHistory(provenance().ensemble(), hasAdoptedId, learner);
+        link.oldestForDiff = AdmissionRules.oldestForDiff(
+                provenance(), guard.isEmpty(), zab.history().lastLogged(), learner, link.isOfUnknownHistory);
     }
 
-    /** Whether an empty learner has lost nothing of this history. */
-    boolean isNew(LearnerLink link) {
-        return guard.isEmpty() || provenance().admissions().isNew(link.sid, directoryOf(link));
+    /** Whether the learner's ACKEPOCH does not count until other voters have sent theirs. */
+    boolean mustAwaitVoters(LearnerLink link, boolean reportsNothing, boolean awaitsAddedVoter) {
+        return AdmissionRules.mustAwaitVoters(
+                provenance(), guard.isEmpty(), applicant(link), reportsNothing, awaitsAddedVoter);
     }
 
-    private static long directoryOf(LearnerLink link) {
-        return link.directory == null ? Admissions.UNKNOWN : link.directory;
+    private Applicant applicant(LearnerLink link) {
+        return new Applicant(
+                link.sid,
+                link.ensemble,
+                link.acceptedEpoch,
+                link.directory,
+                link.has(Capabilities.IDENTIFIES),
+                link.has(Capabilities.EMPTY),
+                canVote(link));
     }
 
     /** A follower that is not a member yet can become a voter without synchronizing again. */
@@ -91,9 +94,9 @@ final class LearnerAdmission {
         return !link.isObserver || zab.verifier().isVoter(link.sid);
     }
 
-    /** Called when the epoch is fixed. An ID from an interrupted synchronization belongs to a history that this server lacks. */
+    /** Called when the epoch is fixed. */
     void epochChosen() {
-        if (zab.epochs().current() == 0 && zab.history().isBlank()) {
+        if (AdmissionRules.foundsEnsemble(zab.epochs().current(), zab.history().isBlank())) {
             guard.createId();
         }
     }
@@ -103,7 +106,7 @@ final class LearnerAdmission {
         Map<ServerId, Long> followers = new TreeMap<>();
         for (LearnerLink link : links.all()) {
             if (link.state() instanceof LearnerState.AwaitingHistory && canVote(link)) {
-                followers.put(link.sid, directoryOf(link));
+                followers.put(link.sid, applicant(link).admittedDirectory());
             }
         }
         guard.lead(followers);
@@ -112,7 +115,7 @@ final class LearnerAdmission {
     /** Admits a learner before its synchronization begins. The admission is durable before the next proposal is. */
     void admit(LearnerLink link) {
         if (canVote(link)) {
-            guard.admit(link.sid, directoryOf(link));
+            guard.admit(link.sid, applicant(link).admittedDirectory());
         }
         link.sendChanges(provenance());
         announce();
@@ -126,10 +129,11 @@ final class LearnerAdmission {
         established();
     }
 
-    /** Creates an ID for existing data once every voter follows and has none. An absent voter might hold one, and would be locked out. */
+    /** Called when the leader is established, and whenever a learner is up to date. */
     void established() {
-        if (!provenance().ensemble().isKnown()
-                && zab.verifier().voters().stream().allMatch(this::supportsIds)) {
+        Set<ServerId> all = zab.verifier().voters();
+        if (AdmissionRules.createsId(
+                provenance().ensemble(), all, all.stream().filter(this::supportsIds).toList())) {
             guard.createId();
         }
         announce();

@@ -210,7 +210,7 @@ final class LearnerSynchronization {
                 | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
                 | (commitsIfDurable ? Capabilities.COMMITS_IF_DURABLE : 0)
                 | (zab.membership().isReverted() ? Capabilities.REVERTED : 0)
-                | (zab.guard().isEmpty() ? Capabilities.EMPTY : 0);
+                | (zab.guard().isUnjoined() ? Capabilities.EMPTY : 0);
         LearnerInfo us = new LearnerInfo(
                 zab.self(),
                 LearnerInfo.PROTOCOL_VERSION,

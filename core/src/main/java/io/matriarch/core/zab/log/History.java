@@ -383,12 +383,12 @@ public final class History {
         out.emit(new Effect.ReloadDatabase());
     }
 
-    /** Replaces a history that has no znodes with a new database, which is then reloaded (ZAB-20). */
-    public void discard(EffectSink out) {
-        if (isReleased || !tree().isBare()) {
+    /** Replaces a history that has no znodes, or is a provisional copy, with a new database, which is then reloaded (ZAB-20). */
+    public void discard(EffectSink out, boolean isCopy) {
+        if (isReleased || !(isCopy || tree().isBare())) {
             throw new IllegalStateException("cannot discard a history with " + tree().nodeCount() + " znodes");
         }
-        gate.discardHistory(tree().hasEverHadZnodes());
+        gate.discardHistory(isCopy || tree().hasEverHadZnodes());
         pending.clear();
         lastCommitted = Zxid.ZERO;
         lastCommittedEpoch = 0;

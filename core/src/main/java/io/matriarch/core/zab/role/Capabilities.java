@@ -42,7 +42,7 @@ public final class Capabilities {
     /** Echoes KEEPALIVE as a leader or an observer master, and may send it as a learner (ZAB-R31). */
     public static final int KEEPS_ALIVE = 0x0800;
 
-    /** Sent only by a learner: it has no data, and it connects only when that cannot lose a write (ZAB-21). */
+    /** Sent only by a learner: it has not joined a leader, and it connects only when that cannot lose a write (ZAB-21). */
     public static final int EMPTY = 0x1000;
 
     /** Offered by observers. An observer master returns it if its leader runs Matriarch, whose digests are exact (ZAB-6.2). */

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HistoryStateTest {
     @ParameterizedTest
     @CsvSource({
-        "NEW, LOST MEMBER",
-        "LOST, MEMBER",
+        "NEW, LOST MEMBER OBSOLETE",
+        "LOST, MEMBER OBSOLETE",
         "ALONE, MEMBER",
         "MEMBER, FORKED OBSOLETE",
         "ORIGINAL, MEMBER FORKED OBSOLETE",

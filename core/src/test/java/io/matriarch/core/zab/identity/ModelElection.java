@@ -78,8 +78,8 @@ final class ModelElection {
     private Notification notification(ModelServer from, ModelServer to, ModelServer candidate) {
         Holding own = from.holding(state.userWrites);
         HistoryClaim.Presence presence = new HistoryClaim.Presence(
-                from.state.isEmpty() ? INCARNATION : 0,
-                to.state.isEmpty() ? INCARNATION : 0,
+                from.state.isUnjoined() ? INCARNATION : 0,
+                to.state.isUnjoined() ? INCARNATION : 0,
                 from.provenance.admissions().isNew(to.id(), Admissions.UNKNOWN),
                 own.content() == Content.ZNODES,
                 !from.isQuorum(~(1 << to.index)));

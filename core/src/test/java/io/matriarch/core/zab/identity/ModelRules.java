@@ -17,7 +17,7 @@ interface ModelRules {
     }
 
     default boolean mayFollow(Holding own, Provenance leader) {
-        return own.mayFollow(leader);
+        return JoinRules.mayFollow(own, leader);
     }
 
     default Admissions admit(Admissions known, ServerId voter, long directory) {

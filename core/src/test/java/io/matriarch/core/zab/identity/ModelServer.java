@@ -120,7 +120,7 @@ final class ModelServer {
 
     Holding holding(int userWrites) {
         Content content = log == 0 ? Content.EPOCH : Content.SESSIONS;
-        if (state.isEmpty()) {
+        if (state.isUnjoined()) {
             content = Content.EMPTY;
         } else if ((log & userWrites) != 0 || provenance.ensemble().recoveryEpoch() > 0) {
             content = Content.ZNODES;
@@ -135,7 +135,7 @@ final class ModelServer {
     }
 
     void joined() {
-        if (state.isEmpty()) {
+        if (state.isUnjoined()) {
             state = state.to(HistoryState.MEMBER);
         }
     }

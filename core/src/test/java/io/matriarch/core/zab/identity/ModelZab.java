@@ -39,7 +39,7 @@ final class ModelZab {
     boolean passesDiscovery(ModelState state, ModelServer learner, ModelServer leader) {
         EnsembleId id = leader.provenance.ensemble();
         return !reportedId(state, learner, leader).conflictsWith(id)
-                && (learner.state.isEmpty() || !id.isFormerEpoch(learner.acceptedEpoch))
+                && (learner.state.isUnjoined() || !id.isFormerEpoch(learner.acceptedEpoch))
                 && rules.mayFollow(learner.holding(state.userWrites), leader.provenance);
     }
 

@@ -66,7 +66,7 @@ class ReplicatedHistoryTest {
     @Test
     void aDiscardedHistoryIsBlankAfterTheReloadDespitePendingProposals() {
         append(Entries.opens(1, 1000, z(5, 1)));
-        history.discard(effects::add);
+        history.discard(effects::add, false);
         assertThat(history.isReloading()).isTrue();
         assertThat(history.whyUnusable()).contains("reloaded");
         history.reloaded(NOW, new MemoryDisk().recovered());

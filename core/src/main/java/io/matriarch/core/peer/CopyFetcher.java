@@ -1,0 +1,150 @@
+package io.matriarch.core.peer;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.learner.IncomingCopy;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.election.CopyMessage;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches a provisional copy for a looking voter that may not vote (ZAB-21). A failed attempt starts again after a growing delay. */
+final class CopyFetcher {
+    private static final int FIRST_RETRY_MILLIS = 50;
+    private static final int MAX_RETRY_MILLIS = 30_000;
+
+    private final ZabContext zab;
+
+    private @Nullable Attempt attempt;
+    private int retryMillis = FIRST_RETRY_MILLIS;
+
+    /** The end of the delay after a failed attempt; Long.MAX_VALUE if an attempt may start. */
+    private long retryNanos = Long.MAX_VALUE;
+
+    private static final class Attempt {
+        final ServerId source;
+        final long id;
+        long progressNanos;
+
+        /** Null until the first piece has arrived. */
+        @Nullable
+        IncomingCopy incoming;
+
+        Attempt(ServerId source, Now now) {
+            this.source = source;
+            this.id = now.nanos();
+            this.progressNanos = now.nanos();
+        }
+
+        boolean needsSource() {
+            return incoming == null || !incoming.isReceived();
+        }
+    }
+
+    CopyFetcher(ZabContext zab) {
+        this.zab = zab;
+    }
+
+    /** Starts an attempt if the rules name a source. Called at the end of each step in which this server withholds its vote. */
+    void advance() {
+        ServerId source =
+                attempt == null && retryNanos == Long.MAX_VALUE ? zab.guard().copySource() : null;
+        if (source != null) {
+            attempt = new Attempt(source, zab.now());
+            zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(attempt.id, true)));
+        }
+    }
+
+    void received(ServerId from, CopyMessage response) {
+        Attempt current = attempt;
+        if (current == null || current.id != response.id() || !current.source.equals(from)) {
+            return;
+        }
+        try {
+            if (response instanceof CopyMessage.Piece piece) {
+                current.progressNanos = zab.now().nanos();
+                incomingOf(current, piece).received(piece);
+            } else {
+                fail(current, "it cannot give a copy now");
+            }
+        } catch (MalformedException e) {
+            fail(current, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private IncomingCopy incomingOf(Attempt current, CopyMessage.Piece piece) {
+        if (current.incoming == null) {
+            CopyMessage.Header header = piece.header();
+            if (header == null) {
+                throw new MalformedException("its first piece has no header");
+            }
+            current.incoming = new IncomingCopy(zab, current.source, current.id, header);
+            log("this server may not vote yet, and copies the data of server " + current.source + " up to "
+                    + header.lastLogged() + " meanwhile");
+        }
+        return current.incoming;
+    }
+
+    void pieceWritten(long snapshotId) {
+        if (attempt != null && attempt.incoming != null && attempt.incoming.pieceWritten(snapshotId)) {
+            attempt.progressNanos = zab.now().nanos();
+        }
+    }
+
+    /** A request or its response may have been lost with the connection. */
+    void electionLinkDown(ServerId peer) {
+        if (attempt != null && attempt.source.equals(peer) && attempt.needsSource()) {
+            fail(attempt, "the connection was closed");
+        }
+    }
+
+    void timePassed(Now now) {
+        if (!now.isAtOrAfter(deadlineNanos())) {
+            return;
+        } else if (attempt == null) {
+            retryNanos = Long.MAX_VALUE;
+        } else {
+            fail(attempt, "no progress for " + now.millisSince(attempt.progressNanos) + " ms");
+        }
+    }
+
+    long deadlineNanos() {
+        if (attempt == null) {
+            return retryNanos;
+        }
+        return attempt.needsSource() ? attempt.progressNanos + zab.limits().initMillis() * 1_000_000L : Long.MAX_VALUE;
+    }
+
+    private void fail(Attempt failed, String reason) {
+        log("cannot copy the data of server " + failed.source + ": " + reason);
+        abandon();
+        retryNanos = zab.now().plusMillis(retryMillis);
+        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+    }
+
+    /** Removes and returns the copy once it can be installed; null until then. */
+    @Nullable
+    IncomingCopy takeComplete() {
+        IncomingCopy incoming = attempt == null ? null : attempt.incoming;
+        if (incoming == null || !incoming.isComplete()) {
+            return null;
+        }
+        attempt = null;
+        retryMillis = FIRST_RETRY_MILLIS;
+        return incoming;
+    }
+
+    /** Ends the current attempt, if any. */
+    void abandon() {
+        if (attempt != null && attempt.incoming != null) {
+            attempt.incoming.abandon();
+        }
+        attempt = null;
+    }
+
+    private void log(String text) {
+        zab.out().trace(new TraceEvent.Notice(TraceEvent.Topic.STORAGE, text));
+    }
+}

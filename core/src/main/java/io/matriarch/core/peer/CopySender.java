@@ -1,0 +1,136 @@
+package io.matriarch.core.peer;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.disk.SnapshotEncoder;
+import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.election.CopyMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives provisional copies of this server's history to voters that may not vote (ZAB-21). It works in every role, because a server that
+ * has just lost its quorum leads or follows for a while. A copy is the history at the time of its first request.
+ */
+final class CopySender {
+    private final ZabContext zab;
+    private final History history;
+
+    /** At most one copy for each voter. */
+    private final Map<ServerId, Outgoing> copies = new TreeMap<>();
+
+    private static final class Outgoing {
+        final long id;
+        final DataTree tree;
+        final FrozenTree view;
+        final Deque<LogEntry> records = new ArrayDeque<>();
+        boolean isTreeSent;
+        long requestNanos;
+
+        Outgoing(long id, History history) {
+            this.id = id;
+            this.tree = history.tree();
+            this.view = tree.freeze();
+            history.pending().forEach(proposal -> records.add(proposal.entry()));
+        }
+    }
+
+    CopySender(ZabContext zab) {
+        this.zab = zab;
+        this.history = zab.history();
+    }
+
+    void requested(ServerId from, CopyMessage.Request request) {
+        CopyMessage.Header header = request.isFirst() ? start(from, request.id()) : null;
+        Outgoing copy = copies.get(from);
+        if (copy == null || copy.id != request.id()) {
+            zab.out().emit(new Effect.SendRepair(from, new CopyMessage.Refusal(request.id())));
+            return;
+        }
+        copy.requestNanos = zab.now().nanos();
+        zab.out().emit(new Effect.SendRepair(from, nextPiece(copy, header)));
+        if (copy.isTreeSent && copy.records.isEmpty()) {
+            end(from);
+        }
+    }
+
+    /** Returns null if this server cannot give a copy. */
+    private CopyMessage.@Nullable Header start(ServerId to, long id) {
+        end(to);
+        if (!zab.verifier().isVoter(to) || !zab.guard().givesCopies()) {
+            return null;
+        }
+        copies.put(to, new Outgoing(id, history));
+        return new CopyMessage.Header(
+                zab.epochs().current(),
+                history.lastInTree(),
+                history.lastLogged(),
+                history.tree().heapBytes(),
+                zab.guard().provenance(),
+                zab.membership().lastSeen().text());
+    }
+
+    /** A transaction is added to a piece only if it fits or is alone in it, so that no piece exceeds the size of a frame. */
+    private CopyMessage.Piece nextPiece(Outgoing copy, CopyMessage.@Nullable Header header) {
+        int limitBytes = history.config().pieceBytes();
+        List<Bytes> snapshot = new ArrayList<>();
+        List<Bytes> records = new ArrayList<>();
+        int bytes = 0;
+        while (!copy.isTreeSent && bytes < limitBytes) {
+            SnapshotPiece piece = Objects.requireNonNull(copy.view.next(limitBytes));
+            JuteWriter out = new JuteWriter();
+            SnapshotEncoder.encode(piece, out);
+            if (piece instanceof SnapshotPiece.End) {
+                SnapshotEncoder.encodeSignature(out);
+                copy.isTreeSent = true;
+            }
+            Bytes encoded = out.toBytes();
+            snapshot.add(encoded);
+            bytes += encoded.length();
+        }
+        while (copy.isTreeSent
+                && !copy.records.isEmpty()
+                && (bytes == 0 || bytes + copy.records.getFirst().payload().length() <= limitBytes)) {
+            Bytes record = copy.records.removeFirst().payload();
+            records.add(record);
+            bytes += record.length();
+        }
+        return new CopyMessage.Piece(copy.id, header, snapshot, records);
+    }
+
+    /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. Called after each step. */
+    void limitMemory() {
+        if (copies.isEmpty()) {
+            return;
+        }
+        for (ServerId to : List.copyOf(copies.keySet())) {
+            Outgoing copy = Objects.requireNonNull(copies.get(to));
+            if (copy.tree != history.tree()
+                    || history.buffers().isExceededBy(copy.view)
+                    || zab.now().millisSince(copy.requestNanos) > zab.limits().initMillis()) {
+                end(to);
+            }
+        }
+    }
+
+    /** Ends the copy for {@code to}, if there is one. */
+    void end(ServerId to) {
+        Outgoing copy = copies.remove(to);
+        if (copy != null) {
+            copy.view.close();
+        }
+    }
+}

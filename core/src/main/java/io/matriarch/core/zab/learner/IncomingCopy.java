@@ -1,0 +1,143 @@
+package io.matriarch.core.zab.learner;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.zab.identity.HistoryEnd;
+import io.matriarch.core.zab.log.Configurations;
+import io.matriarch.core.zab.log.Epochs;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.log.Proposal;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.LogFormat;
+import io.matriarch.wire.disk.SnapshotDecoder;
+import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.election.CopyMessage;
+import io.matriarch.wire.text.Sizes;
+import io.matriarch.wire.txn.Txn;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A provisional copy that this server is receiving from another voter (ZAB-21). It requests the next piece when its disk has taken the
+ * last one. The history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
+ */
+public final class IncomingCopy {
+    private final ZabContext zab;
+    private final History history;
+    private final ServerId source;
+    private final CopyMessage.Header header;
+    private final long id;
+    private final @Nullable Configuration lastSeen;
+    private final SnapshotDecoder decoder =
+            new SnapshotDecoder(SnapshotDecoder.Source.WIRE, LogFormat.MAX_PAYLOAD_BYTES);
+    private final IncomingTree incoming;
+
+    /** The pieces of the current snapshot file that storage has not written yet. */
+    private int unwritten;
+
+    /** Throws MalformedException if this server cannot take the history that {@code header} describes. */
+    public IncomingCopy(ZabContext zab, ServerId source, long id, CopyMessage.Header header) {
+        this.zab = zab;
+        this.history = zab.history();
+        this.source = source;
+        this.id = id;
+        this.header = header;
+        requireAcceptable();
+        this.lastSeen = zab.configurations().mayChange()
+                ? Configurations.parse(Bytes.utf8(header.configuration()))
+                : null;
+        this.incoming = new IncomingTree(history, zab.out(), header.snapshotZxid(), true, null);
+    }
+
+    private void requireAcceptable() {
+        HistoryEnd end = new HistoryEnd(header.currentEpoch(), header.lastLogged());
+        if (header.snapshotZxid().value() < 0
+                || header.snapshotZxid().isAfter(end.zxid())
+                || end.zxid().epoch() > end.epoch()
+                || end.epoch() >= Epochs.LAST) {
+            throw new MalformedException("its history ends at " + end.zxid() + " in epoch " + end.epoch());
+        } else if (!zab.guard().acceptsCopy(header.provenance(), end)) {
+            throw new MalformedException("its history has changed");
+        } else if (header.treeBytes() >= history.memory().budget().usableBytes()
+                || !history.hasRoomFor(header.treeBytes())) {
+            throw new MalformedException("its tree of " + Sizes.memory(header.treeBytes())
+                    + " does not fit into this server's heap; raise -Xmx");
+        }
+    }
+
+    /** Loads a piece. Throws MalformedException if it does not continue the copy. */
+    public void received(CopyMessage.Piece piece) {
+        if (isReceived()) {
+            throw new MalformedException("it sent a piece after the last one");
+        }
+        for (Bytes chunk : piece.snapshot()) {
+            decoder.feed(chunk);
+            for (SnapshotPiece next = decoder.next(); next != null; next = decoder.next()) {
+                unwritten++;
+                incoming.accept(next);
+            }
+        }
+        piece.records().forEach(this::apply);
+        history.setIncomingBytes(incoming.heapBytes());
+        advance();
+    }
+
+    /** The file is written again from the tree, so that it never holds only a part of the source's log (ZAB-R35). */
+    private void apply(Bytes record) {
+        Txn txn = Txn.decode(record);
+        Zxid zxid = txn.header().zxid();
+        if (!decoder.isDone() || !zxid.directlyFollows(incoming.zxid()) || zxid.isAfter(header.lastLogged())) {
+            throw new MalformedException("its transaction " + zxid + " does not follow " + incoming.zxid());
+        }
+        incoming.apply(Proposal.decode(zxid, record));
+        unwritten = 0;
+    }
+
+    /** Continues after storage has written a piece. Returns whether the piece belongs to this copy. */
+    public boolean pieceWritten(long snapshotId) {
+        boolean isOwn = snapshotId == incoming.snapshotId() && unwritten > 0;
+        if (isOwn) {
+            unwritten--;
+            advance();
+        }
+        return isOwn;
+    }
+
+    private void advance() {
+        if (unwritten > 0) {
+            return;
+        } else if (!isReceived()) {
+            zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(id, false)));
+        } else if (!incoming.isWritten()) {
+            unwritten++;
+            incoming.writeNext();
+        }
+    }
+
+    /** Whether the source has sent everything, so that the copy no longer depends on it. */
+    public boolean isReceived() {
+        return decoder.isDone() && incoming.zxid().equals(header.lastLogged());
+    }
+
+    /** Whether {@link #install} may be called. */
+    public boolean isComplete() {
+        return isReceived() && incoming.isWritten();
+    }
+
+    /** Stores the mark of a copy, the history, and then its epoch, in the order of ZAB-R14. */
+    public void install() {
+        Epochs epochs = zab.epochs();
+        zab.configurations().seeNewer(lastSeen);
+        zab.guard().takeCopy(header.provenance());
+        epochs.accept(Math.max(epochs.accepted(), header.currentEpoch()));
+        incoming.install(zab.now(), Zxid.NONE);
+        epochs.enter(header.currentEpoch(), history);
+    }
+
+    public void abandon() {
+        incoming.abandon();
+    }
+}

@@ -1,0 +1,208 @@
+package io.matriarch.core.peer;
+
+import static io.matriarch.core.peer.Claims.diskOf;
+import static io.matriarch.core.peer.Claims.ensembleOf;
+import static io.matriarch.core.peer.Claims.hears;
+import static io.matriarch.core.peer.Claims.lastOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Provenance;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.CopyMessage;
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.election.RepairMessage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ZAB-21: a voter that may not vote copies the data, and the copy lifts no restriction. */
+class ProvisionalCopyTest {
+    private static final Provenance ALL = ensembleOf(3, 1, 2, 3);
+    private static final Zxid LAST = Zxid.of(1, 2);
+
+    private final PeerFixture holder = new PeerFixture(1, 3, diskOf(1, ALL));
+    private final PeerFixture wiped = new PeerFixture(3, 3);
+
+    /** The number of each server's effects that were delivered to the other servers. */
+    private final Map<PeerFixture, Integer> delivered = new HashMap<>();
+
+    /** Delivers the election traffic among the servers, in its encoded form, until none is left. */
+    private void exchange(Predicate<RepairMessage> passes, PeerFixture... servers) {
+        for (int round = 0; round < 500; round++) {
+            for (PeerFixture from : servers) {
+                List<Effect> effects = List.copyOf(from.effects());
+                for (Effect effect : effects.subList(delivered.getOrDefault(from, 0), effects.size())) {
+                    List.of(servers).forEach(to -> deliver(effect, from, to, passes));
+                }
+                delivered.put(from, effects.size());
+            }
+        }
+    }
+
+    private void exchange(PeerFixture... servers) {
+        exchange(message -> true, servers);
+    }
+
+    private static void deliver(Effect effect, PeerFixture from, PeerFixture to, Predicate<RepairMessage> passes) {
+        ServerId sender = new ServerId(from.self);
+        if (effect instanceof Effect.SendNotification send && send.to().value() == to.self) {
+            to.step(new Event.NotificationReceived(
+                    sender, Notification.decode(send.notification().encode())));
+        } else if (effect instanceof Effect.SendRepair send
+                && send.to().value() == to.self
+                && passes.test(send.message())) {
+            to.step(new Event.RepairReceived(
+                    sender, RepairMessage.decode(send.message().encode())));
+        }
+    }
+
+    private void restart(PeerFixture server) {
+        delivered.remove(server.crashAndRestart());
+    }
+
+    private static boolean votes(PeerFixture server) {
+        List<Effect.SendNotification> sent = server.effects(Effect.SendNotification.class);
+        return !sent.get(sent.size() - 1).notification().zxid().equals(Zxid.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100, 256 << 10})
+    void aWaitingVoterCopiesTheData_andStillWaitsAfterARestart(int pieceBytes) {
+        holder.with(ReplicationConfig.DEFAULT.withPieceBytes(pieceBytes));
+        exchange(wiped, holder);
+
+        assertThat(wiped.status().lastLogged()).isEqualTo(LAST);
+        assertThat(wiped.peer().tree().digest()).isEqualTo(holder.peer().tree().digest());
+        assertThat(votes(wiped)).isFalse();
+        assertThat(wiped.status().integrity().warnings())
+                .singleElement()
+                .asString()
+                .contains("provisional copy", "server 2");
+
+        restart(wiped);
+        assertThat(wiped.peer().tree().digest()).isEqualTo(holder.peer().tree().digest());
+        assertThat(votes(wiped)).isFalse();
+    }
+
+    @Test
+    void aLeaderWithoutAQuorumGivesItsUncommittedProposalsToo() {
+        ScriptedLearner follower = holder.leadsWith(2).get(0);
+        follower.forwards(7, 1, ScriptedClient.create("/a", 0));
+        follower.disconnects();
+        exchange(wiped, holder.forget());
+
+        assertThat(holder.status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(holder.status().lastLogged()).isNotEqualTo(holder.status().lastCommitted());
+        restart(wiped);
+        assertThat(wiped.status().lastLogged()).isEqualTo(holder.status().lastLogged());
+        assertThat(wiped.status().currentEpoch()).isEqualTo(2);
+    }
+
+    @Test
+    void theCopyIsElectedOnceEveryVoterHasReported() {
+        exchange(wiped, holder);
+        wiped.step(new Event.ElectionLinkDown(new ServerId(1)));
+        PeerFixture two = new PeerFixture(2, 3);
+        exchange(two, wiped);
+        assertThat(two.status().lastLogged()).isEqualTo(LAST);
+        assertThat(List.of(two, wiped)).noneMatch(ProvisionalCopyTest::votes);
+
+        PeerFixture one = new PeerFixture(1, 3);
+        for (int repeat = 0; repeat < 3; repeat++) {
+            exchange(wiped.afterMillis(100), two.afterMillis(100), one.afterMillis(100));
+        }
+        assertThat(List.of(one, two))
+                .allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
+                        .anyMatch(dial -> dial.leader().value() == 3));
+    }
+
+    @Test
+    void aNewerHistoryBeatsTheCopy() {
+        exchange(wiped, holder);
+        wiped.step(new Event.ElectionLinkDown(new ServerId(1)));
+        exchange(new PeerFixture(1, 3), wiped);
+        hears(wiped, 2, ALL, Zxid.of(1, 9));
+
+        assertThat(wiped.toldTo(2)).last().asString().startsWith("LOOKING (2, (1,9), 1)");
+    }
+
+    @Test
+    void everyCrashLeavesNoDataOrAMarkedCopy() {
+        for (int writes = 0; writes <= 6; writes++) {
+            PeerFixture server = new PeerFixture(3, 3).holdStorage();
+            exchange(server, new PeerFixture(1, 3, diskOf(1, ALL)));
+            assertThat(server.unstored()).hasSizeBetween(1, 6);
+            server.stored(Math.min(writes, server.unstored().size())).crashAndRestart();
+
+            assertThat(server.status().integrity().holdsCopy())
+                    .isEqualTo(server.status().lastLogged().equals(LAST));
+        }
+    }
+
+    @Test
+    void aRequestThatIsLostIsRepeated() {
+        exchange(message -> false, wiped, holder);
+        assertThat(wiped.status().lastLogged()).isEqualTo(Zxid.ZERO);
+
+        exchange(wiped.afterMillis(2L * PeerFixture.INIT_LIMIT * PeerFixture.TICK), holder);
+        assertThat(wiped.status().lastLogged()).isEqualTo(LAST);
+    }
+
+    @Test
+    void aRecoveredHistorySupersedesTheCopy() {
+        exchange(wiped, holder);
+        wiped.step(new Event.ElectionLinkDown(new ServerId(1)));
+        hears(wiped, 1, Provenance.founded(EnsembleId.ofRecovery(9, 1)), Zxid.of(9, 1));
+
+        assertThat(wiped.effects(Effect.DiscardHistory.class)).singleElement().matches(Effect.DiscardHistory::hadZnodes);
+        assertThat(wiped.status().integrity().holdsCopy()).isFalse();
+        assertThat(wiped.status().integrity().foreignPeers()).isEmpty();
+    }
+
+    @Test
+    void theMarkStaysUntilALeadersHistoryIsStored() {
+        exchange(wiped, holder);
+        HistoryClaim claim = Claims.to(wiped, ALL, LAST);
+        wiped.claims(2, PeerState.LEADING, 2, LAST, claim).claims(1, PeerState.FOLLOWING, 2, LAST, claim);
+        ScriptedLeader leader =
+                wiped.dialed().ofOurs().accepts().leaderInfo(2).diff(LAST).newLeader(2);
+        assertThat(wiped.disk().record().isCopy()).isTrue();
+
+        leader.upToDate();
+        assertThat(wiped.disk().record().isCopy()).isFalse();
+        restart(wiped);
+        assertThat(votes(wiped)).isTrue();
+    }
+
+    @Test
+    void anEarlierReleaseIsNotAsked_andSeesNoWitnessInAWaitingCopy() {
+        hears(wiped, 1, ALL, LAST);
+        assertThat(wiped.effects(Effect.SendRepair.class)).isEmpty();
+
+        restart(wiped);
+        exchange(wiped, holder);
+        HistoryClaim claim = lastOf(wiped);
+        assertThat(claim.isBlank()).isFalse();
+        assertThat(votes(wiped)).isFalse();
+    }
+
+    @Test
+    void onlyAVoterGetsACopy() {
+        holder.step(new Event.RepairReceived(new ServerId(9), new CopyMessage.Request(5, true)));
+
+        assertThat(holder.effects(Effect.SendRepair.class))
+                .extracting(Effect.SendRepair::message)
+                .containsExactly(new CopyMessage.Refusal(5));
+    }
+}

@@ -1,0 +1,139 @@
+package io.matriarch.wire.election;
+
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.JuteReader;
+import io.matriarch.wire.JuteWriter;
+import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.Provenance;
+import io.matriarch.wire.Zxid;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message with which a voter that may not vote copies another voter's history, on the election port (ZAB-21). A request is sent only to a
+ * server whose {@link HistoryClaim} says that it gives copies. Each request has one response.
+ *
+ * <pre>
+ * "MCPY" int | kind int | id long, and then:
+ * 0 request: first boolean
+ * 1 piece:   first boolean | if first: header | count int | count buffers of the snapshot | count int | count transactions
+ * 2 refusal: nothing
+ * header:    currentEpoch long | snapshot zxid long | last logged long | tree bytes long | provenance | configuration string
+ * </pre>
+ */
+public sealed interface CopyMessage extends RepairMessage {
+    int MAGIC = 0x4D435059;
+
+    /** The requester's number for one attempt. */
+    long id();
+
+    /** Starts a copy, or requests its next piece. */
+    record Request(long id, boolean isFirst) implements CopyMessage {
+        private static final int KIND = 0;
+
+        @Override
+        public Bytes encode() {
+            JuteWriter out = start(KIND, id);
+            out.writeBoolean(isFirst);
+            return out.toBytes();
+        }
+    }
+
+    /**
+     * The next part of the history.
+     *
+     * @param header null except in the first piece
+     * @param snapshot the next bytes of the snapshot stream (ZAB-9)
+     * @param records the next transactions after the snapshot
+     */
+    record Piece(long id, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records) implements CopyMessage {
+        private static final int KIND = 1;
+
+        @Override
+        public boolean isResponse() {
+            return true;
+        }
+
+        @Override
+        public Bytes encode() {
+            JuteWriter out = start(KIND, id);
+            out.writeBoolean(header != null);
+            if (header != null) {
+                header.encode(out);
+            }
+            RecordList.encode(snapshot, out);
+            RecordList.encode(records, out);
+            return out.toBytes();
+        }
+    }
+
+    /** The response of a server that cannot start or continue the copy. */
+    record Refusal(long id) implements CopyMessage {
+        private static final int KIND = 2;
+
+        @Override
+        public boolean isResponse() {
+            return true;
+        }
+
+        @Override
+        public Bytes encode() {
+            return start(KIND, id).toBytes();
+        }
+    }
+
+    /**
+     * The sender's history at the start of the copy.
+     *
+     * @param treeBytes the heap that the sender's tree takes
+     * @param configuration the text of the sender's last seen configuration
+     */
+    record Header(
+            long currentEpoch,
+            Zxid snapshotZxid,
+            Zxid lastLogged,
+            long treeBytes,
+            Provenance provenance,
+            String configuration) {
+        private void encode(JuteWriter out) {
+            out.writeLong(currentEpoch);
+            out.writeLong(snapshotZxid.value());
+            out.writeLong(lastLogged.value());
+            out.writeLong(treeBytes);
+            provenance.encode(out);
+            out.writeString(configuration);
+        }
+
+        private static Header decode(JuteReader in) {
+            return new Header(
+                    in.readLong(),
+                    new Zxid(in.readLong()),
+                    new Zxid(in.readLong()),
+                    in.readLong(),
+                    Provenance.decode(in),
+                    in.readString("configuration"));
+        }
+    }
+
+    private static JuteWriter start(int kind, long id) {
+        JuteWriter out = new JuteWriter();
+        out.writeInt(MAGIC);
+        out.writeInt(kind);
+        out.writeLong(id);
+        return out;
+    }
+
+    /** Throws MalformedException if the message is incomplete or of an unknown kind. */
+    static CopyMessage decodeAfterMagic(JuteReader in) {
+        int kind = in.readInt();
+        long id = in.readLong();
+        return switch (kind) {
+            case Request.KIND -> new Request(id, in.readBoolean());
+            case Piece.KIND ->
+                new Piece(
+                        id, in.readBoolean() ? Header.decode(in) : null, RecordList.decode(in), RecordList.decode(in));
+            case Refusal.KIND -> new Refusal(id);
+            default -> throw new MalformedException("copy message of unknown kind " + kind);
+        };
+    }
+}
