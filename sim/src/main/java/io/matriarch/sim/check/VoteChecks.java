@@ -4,6 +4,7 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.HashSet;
@@ -110,7 +111,7 @@ public final class VoteChecks {
         }
         // A non-voter that voted for no candidate is bound neither to a vote nor to that round.
         // Neither is an empty voter, whose abstention carries the newest history that it has heard of (ZAB-21).
-        boolean isEmpty = epochs.current() == 0 && log.lastForced() == 0;
+        boolean isEmpty = (epochs.current() == 0 && log.lastForced() == 0) || isOfCopy(vote);
         boolean isFree = last != null && isAbstention(last) && (isEmpty || !quorums.isVoter(sid));
         Notification before = isFree ? null : last;
         // A voter that has not voted for a candidate yet may join the others' round, with a vote no lower than its own
@@ -145,6 +146,12 @@ public final class VoteChecks {
                     () -> "server " + sid + " votes " + vote + ", which server " + vote.leader()
                             + " never cast for itself in that round");
         }
+    }
+
+    /** The holder of a provisional copy abstains like an empty server, with the newest history that it has heard of. */
+    private static boolean isOfCopy(Notification vote) {
+        HistoryClaim claim = vote.claim();
+        return claim != null && claim.stored() != null && claim.stored().isCopy();
     }
 
     private static boolean isAbstention(Notification vote) {
