@@ -53,6 +53,18 @@ class AdmissionsFileTest {
         assertThat(Histories.recover(files).origin.record()).isEqualTo(recordOf(voters));
     }
 
+    @Test
+    void theMarkOfAProvisionalCopyIsKept_alsoWhenTheRecordBecomesIncomplete() throws IOException {
+        DirectoryRecord copy = new DirectoryRecord(-7, recordOf(3).provenance(), true);
+        file.write(copy);
+        assertThat(file.read(notices)).isEqualTo(copy);
+
+        file.markIncomplete();
+        assertThat(file.read(notices))
+                .matches(record ->
+                        record.isCopy() && !record.provenance().admissions().isComplete());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "\r\n", " \n\n"})
     void theFormatIsStableAndTheLineEndingIsIgnored(String ending) throws IOException {

@@ -12,6 +12,9 @@ import io.matriarch.wire.quorum.LearnerInfo;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.Map;
+import io.matriarch.wire.election.RepairMessage;
+import io.matriarch.wire.election.CopyMessage;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -79,16 +82,49 @@ class ProvenanceEncodingTest {
     @ValueSource(booleans = {true, false})
     void notification(boolean isRecorded) {
         Notification plain = new Notification(PeerState.LOOKING, TWO, Zxid.ZERO, 1, 0, 2, "version=0");
-        Stored stored = isRecorded ? new Stored(4, Zxid.of(3, 2), PROVENANCE) : null;
+        Stored stored = isRecorded ? new Stored(4, Zxid.of(3, 2), PROVENANCE, true, false) : null;
         HistoryClaim claim = new HistoryClaim(ID, false, Zxid.of(3, 1), null, null, stored)
                 .with(new Presence(5, 6, true, false, true));
         String hex = HexFormat.of().formatHex(plain.encode().toByteArray())
                 + "4d545243 000000000000000d 00 0000000300000001 00 0000000000000005 0000000000000006 01 00 01"
-                + (isRecorded ? "0000000000000004 0000000300000002" + ENCODED : "");
+                + (isRecorded ? "0000000000000004 0000000300000002" + ENCODED + "01 00" : "");
 
         check(plain.with(claim), Notification::encode, Notification::decode, hex);
         assertThat(claim.provenance()).isEqualTo(isRecorded ? PROVENANCE : Provenance.unrecorded(ID));
         CodecProperties.survivesEveryCut(plain.with(claim).encode(), Notification::decode);
         CodecProperties.survivesNoise(new Random(1), plain.with(claim).encode(), Notification::decode);
+    }
+
+    @Test
+    void notificationOfVersion020_givesNoCopies() {
+        Notification plain = new Notification(PeerState.LOOKING, TWO, Zxid.ZERO, 1, 0, 2, "version=0");
+        Presence presence = new Presence(5, 6, true, false, true);
+        Stored stored = new Stored(4, Zxid.of(3, 2), PROVENANCE, true, true);
+        Bytes whole = plain.with(new HistoryClaim(ID, false, Zxid.ZERO, null, presence, stored))
+                .encode();
+
+        assertThat(Notification.decode(whole.slice(0, whole.length() - 2))
+                        .claim()
+                        .stored())
+                .isEqualTo(new Stored(4, Zxid.of(3, 2), PROVENANCE, false, false));
+    }
+
+    @Test
+    void copyMessages() {
+        CopyMessage.Header header = new CopyMessage.Header(4, Zxid.of(3, 1), Zxid.of(3, 2), 9, PROVENANCE, "c");
+        Map<RepairMessage, String> forms = Map.of(
+                new CopyMessage.Request(7, true),
+                "4d435059 00000000 0000000000000007 01",
+                new CopyMessage.Refusal(7),
+                "4d435059 00000002 0000000000000007",
+                new CopyMessage.Piece(7, header, List.of(Bytes.utf8("a")), List.of(Bytes.utf8("b"))),
+                "4d435059 00000001 0000000000000007 01 0000000000000004 0000000300000001 0000000300000002"
+                        + "0000000000000009" + ENCODED + "00000001 63 00000001 00000001 61 00000001 00000001 62");
+        forms.forEach((message, hex) -> {
+            check(message, RepairMessage::encode, RepairMessage::decode, hex);
+            assertThat(RepairMessage.isOne(message.encode())).isTrue();
+            CodecProperties.survivesEveryCut(message.encode(), RepairMessage::decode);
+            CodecProperties.survivesNoise(new Random(1), message.encode(), RepairMessage::decode);
+        });
     }
 }

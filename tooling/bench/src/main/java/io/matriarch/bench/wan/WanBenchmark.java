@@ -41,6 +41,7 @@ public final class WanBenchmark {
     private final List<Topology> topologies;
     private final List<WanWorkload> workloads;
     private final double fsyncMillis;
+    private final boolean hasConditionalCommits;
     private final List<String> failures = new ArrayList<>();
 
     /**
@@ -73,6 +74,7 @@ public final class WanBenchmark {
         topologies = options.topologies(settings.servers());
         workloads = options.workloads(settings.only());
         fsyncMillis = options.fsyncMillis();
+        hasConditionalCommits = options.hasConditionalCommits();
     }
 
     /**
@@ -158,6 +160,7 @@ public final class WanBenchmark {
                 hosts,
                 EnsembleOptions.of(directory, system.flavor(), hosts.topology().servers())
                         .withHeapMegabytes(settings.heapMegabytes())
+                        .withSetting("matriarch.conditionalCommits", String.valueOf(hasConditionalCommits))
                         .withApacheLogLevel("WARN"));
     }
 }

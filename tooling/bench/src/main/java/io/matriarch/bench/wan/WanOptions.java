@@ -59,15 +59,24 @@ public final class WanOptions {
                     + " A bare number is in milliseconds.")
     private @Nullable Double lastSiteRttMillis;
 
+    @Option(
+            names = "--use-conditional-commits",
+            description = "With --rtt: set matriarch.conditionalCommits=true on the servers.")
+    private boolean hasConditionalCommits;
+
     /** Creates the options; picocli sets them. */
     public WanOptions() {}
+
+    boolean hasConditionalCommits() {
+        return hasConditionalCommits;
+    }
 
     /**
      * Returns whether the user asked for an emulated network.
      * @throws ParameterException if an option is given that needs {@code --rtt}
      */
     public boolean isRequested() {
-        for (String name : List.of("--jitter", "--fsync", "--sites", "--last-site-rtt")) {
+        for (String name : List.of("--jitter", "--fsync", "--sites", "--last-site-rtt", "--use-conditional-commits")) {
             require(!rttMillis.isEmpty() || !isGiven(name), name + " requires --rtt, such as --rtt 30ms");
         }
         return !rttMillis.isEmpty();
