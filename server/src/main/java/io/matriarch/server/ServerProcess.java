@@ -48,7 +48,7 @@ public final class ServerProcess {
         closeWithProcess(server);
         createStartedFile(System.getenv(STARTED_FILE));
         if (!server.config().isStandalone()) {
-            ElectionWarmUp.begin(server.config(), server::status);
+            ElectionWarmUp.begin();
         }
         return server.awaitHalt().exitCode();
     }

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** A listening channel that accepts {@link DirectSocket}s instead of Netty channels. */
 final class DirectAcceptor extends NioServerSocketChannel {
@@ -16,12 +15,9 @@ final class DirectAcceptor extends NioServerSocketChannel {
 
     private final IoEventLoop loop;
     private final ByteBuffer scratch;
-    private final Predicate<SocketChannel> admits;
     private final Consumer<DirectSocket> accepted;
 
-    DirectAcceptor(
-            IoEventLoop loop, ByteBuffer scratch, Predicate<SocketChannel> admits, Consumer<DirectSocket> accepted) {
-        this.admits = admits;
+    DirectAcceptor(IoEventLoop loop, ByteBuffer scratch, Consumer<DirectSocket> accepted) {
         this.loop = loop;
         this.scratch = scratch;
         this.accepted = accepted;
@@ -35,11 +31,7 @@ final class DirectAcceptor extends NioServerSocketChannel {
             if (socket == null) {
                 return 0;
             }
-            if (admits.test(socket)) {
-                accept(socket);
-            } else {
-                DirectSocket.closeQuietly(socket);
-            }
+            accept(socket);
         }
         return 0;
     }

@@ -181,8 +181,7 @@ public final class Listener {
     }
 
     private void bindNow(int attempted, InetSocketAddress address) {
-        ChannelFuture bound = binding.bind(transport.bindAddress(address));
-        transport.addListener(address, bound.channel());
+        ChannelFuture bound = binding.bind(address);
         channel = bound.channel();
         bound.addListener(done -> {
             if (!done.isSuccess()) {

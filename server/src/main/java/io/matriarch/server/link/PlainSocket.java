@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,18 +55,11 @@ public final class PlainSocket extends NioSocketChannel {
         this.scratch = scratch;
     }
 
-    SocketChannel socket() {
-        return javaChannel();
-    }
-
     /** A listening channel that accepts {@link PlainSocket}s. */
     static final class Listening extends NioServerSocketChannel {
         private final ByteBuffer scratch;
 
-        private final Predicate<SocketChannel> admits;
-
-        Listening(ByteBuffer scratch, Predicate<SocketChannel> admits) {
-            this.admits = admits;
+        Listening(ByteBuffer scratch) {
             this.scratch = scratch;
         }
 
@@ -75,10 +67,6 @@ public final class PlainSocket extends NioSocketChannel {
         protected int doReadMessages(List<Object> accepted) throws IOException {
             SocketChannel socket = javaChannel().accept();
             if (socket == null) {
-                return 0;
-            }
-            if (!admits.test(socket)) {
-                DirectSocket.closeQuietly(socket);
                 return 0;
             }
             accepted.add(new PlainSocket(this, socket, scratch));

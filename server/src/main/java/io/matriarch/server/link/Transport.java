@@ -18,9 +18,7 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,7 +46,6 @@ public final class Transport {
 
     private final ByteBuffer scratch = PlainSocket.newScratch();
     private final @Nullable RoutedAddresses routed;
-    private final @Nullable PrivateNetwork network;
 
     /** Starts the event loop on a daemon thread named {@code threadName}. */
     public Transport(String threadName) {
@@ -58,7 +55,6 @@ public final class Transport {
     /** Like {@link #Transport(String)}, and redirects outbound connections through {@code route} unless it is null. */
     public Transport(String threadName, @Nullable Route route) {
         routed = route == null ? null : new RoutedAddresses(route);
-        network = route instanceof PrivateNetwork own ? own : null;
         IoHandlerFactory factory = SleepingHandler.factory(NioIoHandler.newFactory());
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(threadName, true), factory);
         loop = group.next();
@@ -78,40 +74,16 @@ public final class Transport {
 
     /** Returns a bootstrap for a listening socket. {@code accepted} is added to each accepted channel and must be sharable. */
     public ServerBootstrap server(ChannelHandler accepted) {
-        return listening(() -> new PlainSocket.Listening(scratch, this::admits))
+        return listening(() -> new PlainSocket.Listening(scratch))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(tracked(accepted));
     }
 
     /** Returns a bootstrap that accepts direct sockets. {@code accepted} must start them and close them {@link #atEnd}. */
     ServerBootstrap server(Consumer<DirectSocket> accepted) {
-        return listening(() -> new DirectAcceptor((IoEventLoop) loop, scratch, this::admits, accepted))
+        return listening(() -> new DirectAcceptor((IoEventLoop) loop, scratch, accepted))
                 // Netty requires a child handler, although no child channel is ever created.
                 .childHandler(new ChannelInboundHandlerAdapter());
-    }
-
-    /** Returns the address that a socket must bind to listen at {@code configured}. */
-    @Internal
-    public InetSocketAddress bindAddress(InetSocketAddress configured) {
-        return network == null ? configured : PrivateNetwork.ANY_PORT;
-    }
-
-    void addListener(InetSocketAddress configured, Channel listener) {
-        if (network != null) {
-            network.addListener(configured.getPort(), listener);
-        }
-    }
-
-    private boolean admits(SocketChannel accepted) {
-        return network == null || network.admits(accepted);
-    }
-
-    private Channel newOutbound() {
-        PlainSocket socket = new PlainSocket(scratch);
-        if (network != null) {
-            network.addOutbound(socket.socket());
-        }
-        return socket;
     }
 
     private ServerBootstrap listening(ChannelFactory<? extends ServerChannel> factory) {
@@ -135,16 +107,13 @@ public final class Transport {
 
     /** Returns a bootstrap for one outbound connection with the given connect timeout. */
     public Bootstrap client(int timeoutMillis, ChannelHandler handler) {
-        ChannelFactory<Channel> channel = this::newOutbound;
+        ChannelFactory<Channel> channel = () -> new PlainSocket(scratch);
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channelFactory(channel)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
                 .handler(tracked(handler));
-        if (network != null) {
-            bootstrap.localAddress(PrivateNetwork.ANY_PORT);
-        }
         return routed == null ? bootstrap : bootstrap.resolver(routed);
     }
 

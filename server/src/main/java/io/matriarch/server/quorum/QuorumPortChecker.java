@@ -26,7 +26,6 @@ final class QuorumPortChecker {
     /** The default interval between checks. */
     static final int PAUSE_MILLIS = 2_000;
 
-    private final Transport transport;
     private final EventLoop loop;
     private final ClosingPorts closingPorts;
     private final NameLookup names;
@@ -51,7 +50,6 @@ final class QuorumPortChecker {
      */
     QuorumPortChecker(Transport transport, NameLookup names, int pauseMillis, Consumer<@Nullable String> listener) {
         this.pauseMillis = pauseMillis;
-        this.transport = transport;
         this.loop = transport.loop();
         this.closingPorts = transport.closingPorts();
         this.names = names;
@@ -159,7 +157,7 @@ final class QuorumPortChecker {
     private @Nullable String bind(InetSocketAddress address) {
         try (SocketChannel trial = SocketChannel.open()) {
             trial.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            trial.bind(transport.bindAddress(address));
+            trial.bind(address);
             return null;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

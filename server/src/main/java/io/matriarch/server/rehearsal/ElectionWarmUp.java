@@ -1,18 +1,15 @@
 package io.matriarch.server.rehearsal;
 
-import io.matriarch.core.peer.PeerStatus;
-import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the election code. Three in-memory servers elect a leader, transfer leadership, lose the leader and elect another. A server may
  * run for months before it first leads, and the JVM would then load and link that code during the outage. This takes about 40% of the event
- * loop's busy time in a failover. The far more expensive {@link JitWarmUp} follows if the server is idle.
+ * loop's busy time in a failover.
  *
  * <p>The warm-up does not touch the real server, files or sockets. It feeds events to separate cores, as the simulator does.
  */
@@ -23,8 +20,6 @@ public final class ElectionWarmUp {
 
     /** The delay lets startup finish first, so that the warm-up does not compete with it for CPU. */
     private static final long DELAY_MILLIS = 2_000;
-    /** Leaves time for clients to reconnect, and spares short-lived servers the cost. */
-    private static final long JIT_DELAY_MILLIS = 10_000;
 
     private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final int LEADERS = 3;
@@ -35,34 +30,17 @@ public final class ElectionWarmUp {
 
     /** Starts the warm-up on a background thread after a short delay. Runs at most once per process. */
     public static void begin() {
-        start(() -> {});
-    }
-
-    /** Like {@link #begin()}, and continues with the {@link JitWarmUp} for a running server. */
-    public static void begin(ServerConfig config, Supplier<PeerStatus> status) {
-        start(() -> {
-            TimeUnit.MILLISECONDS.sleep(JIT_DELAY_MILLIS);
-            JitWarmUp.run(config, status);
-        });
-    }
-
-    private interface NextStep {
-        void run() throws InterruptedException;
-    }
-
-    private static void start(NextStep next) {
         if (!"false".equals(System.getProperty(PROPERTY)) && HAS_BEGUN.compareAndSet(false, true)) {
-            Thread thread = new Thread(() -> runLater(next), "matriarch-warm-up");
+            Thread thread = new Thread(ElectionWarmUp::runLater, "matriarch-warm-up");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    private static void runLater(NextStep next) {
+    private static void runLater() {
         try {
             TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
             run(LEADERS, LIMIT_NANOS);
-            next.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {

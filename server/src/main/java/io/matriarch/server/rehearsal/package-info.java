@@ -1,5 +1,5 @@
 /**
- * Warm-ups, so that real elections and requests run code that is already loaded and compiled.
+ * The election warm-up, so that a real election runs code that is already loaded.
  */
 @NullMarked
 package io.matriarch.server.rehearsal;

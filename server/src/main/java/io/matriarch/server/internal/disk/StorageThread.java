@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * Performs storage effects on a dedicated thread, with group commit: all writes that were queued while the disk was busy share one fsync.
  * Snapshot pieces are written one at a time between groups, so the log never waits for more than one piece.
  */
 public final class StorageThread {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageThread.class);
 
     private static final long ENTRY_OVERHEAD_BYTES = 160;
 
@@ -56,7 +56,6 @@ public final class StorageThread {
     private long groupBegunNanos;
     private int appended;
     private boolean isStopping;
-    private Logger log = LoggerFactory.getLogger(StorageThread.class);
     private volatile boolean isAbandoned;
     private volatile @Nullable DataTree finalTree;
 
@@ -80,11 +79,6 @@ public final class StorageThread {
         this.fileChecks = new FileChecks(lane, self, metrics, () -> reports.accept(new Event.SnapshotRequested()));
         this.thread = new Thread(this::run, "matriarch-" + self + "-disk");
         this.thread.setDaemon(true);
-    }
-
-    /** Disables logging. Call it before {@link #start}. */
-    public void mute() {
-        log = NOPLogger.NOP_LOGGER;
     }
 
     public void start() {
@@ -216,7 +210,7 @@ public final class StorageThread {
     private void fail(String what) {
         if (!isAbandoned) {
             if (finalTree != null) {
-                log.error("server {}: {}", self, what); // the stopped core reports nothing
+                LOG.error("server {}: {}", self, what); // the stopped core reports nothing
             }
             reports.accept(new Event.StorageFailed(what));
         }
@@ -328,11 +322,11 @@ public final class StorageThread {
 
     private void logNotices() {
         lane.takeNotices().forEach(this::warn);
-        lane.takeRoutineNotices().forEach(text -> log.info("server {}: {}", self, text));
+        lane.takeRoutineNotices().forEach(text -> LOG.info("server {}: {}", self, text));
     }
 
     private void warn(String text) {
-        log.warn("server {}: {}", self, text);
+        LOG.warn("server {}: {}", self, text);
     }
 
     private void reload(long bytes) {

@@ -68,20 +68,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * Hosts one core: wires it to the event loop, the ports and the storage thread. Except for the constructor and {@link #post}, methods run
  * on the event loop unless they say otherwise.
  */
 public final class ServerHost implements CoreLoop.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerHost.class);
 
     /** The timeout of a connection attempt that only checks, for a warning, whether a port is open. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
     private static final int LOG_TICK_SECONDS = 5;
 
-    private final Logger log;
     private final ServerConfig config;
     private final Transport transport;
     private final NameLookup names;
@@ -133,8 +132,7 @@ public final class ServerHost implements CoreLoop.Owner {
         this.unlockDirectories = unlockDirectories;
         this.config = config;
         this.traces = traces;
-        this.log = traces.isMuted() ? NOPLogger.NOP_LOGGER : LoggerFactory.getLogger(ServerHost.class);
-        this.transport = new Transport((traces.isMuted() ? "matriarch-warm-up-" : "matriarch-") + config.self(), route);
+        this.transport = new Transport("matriarch-" + config.self(), route);
         this.names = new NameLookup(transport.loop());
         this.metrics = new ServerMetrics(
                 config, transport.loop(), pause -> post(() -> traces.traceLimited(ServerMetrics.class, pause, pause)));
@@ -183,18 +181,6 @@ public final class ServerHost implements CoreLoop.Owner {
         traces.addListener(admin::traced);
         this.heap = new HeapMonitor(transport.loop(), metrics.registry(), warnings, coreLoop::trace);
         startMonitors(transport.loop());
-        beginLogging();
-    }
-
-    private void beginLogging() {
-        if (traces.isMuted()) {
-            storage.mute();
-            sessionRecord.close();
-            if (journal != null) {
-                journal.abandon();
-            }
-            return;
-        }
         traces.begin();
         PeerAuthorization.advisories(config)
                 .forEach(text -> traces.trace(new TraceEvent.Notice(TraceEvent.Topic.ZAB, text)));
@@ -270,7 +256,7 @@ public final class ServerHost implements CoreLoop.Owner {
         try {
             transport.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            log.trace("the event loop has stopped", e);
+            LOG.trace("the event loop has stopped", e);
         }
     }
 
@@ -362,7 +348,7 @@ public final class ServerHost implements CoreLoop.Owner {
         }
         isHalting = true;
         if (!reason.isClean()) {
-            log.error("server {} stops: {}", config.self(), reason.text());
+            LOG.error("server {} stops: {}", config.self(), reason.text());
         }
         coreLoop.stop();
         if (journal != null) {
@@ -441,7 +427,7 @@ public final class ServerHost implements CoreLoop.Owner {
         traces.close();
         unlockDirectories.run();
         if (reason.isClean()) {
-            log.info("server {} stopped: {}", config.self(), reason.text());
+            LOG.info("server {} stopped: {}", config.self(), reason.text());
         }
         halted.complete(reason);
     }
@@ -475,7 +461,7 @@ public final class ServerHost implements CoreLoop.Owner {
         if (wanted != null && !wanted.equals(clientAddress) && !isHalting) {
             clientAddress = wanted;
             if (config.clientTls().filter(tls -> tls.occupies(wanted)).isPresent()) {
-                log.warn(
+                LOG.warn(
                         "server {} ignores the client port in its line, because {} is the secureClientPort and accepts"
                                 + " only TLS; remove it from the line with 'reconfig -members'",
                         config.self(),
@@ -508,7 +494,7 @@ public final class ServerHost implements CoreLoop.Owner {
 
     @Override
     public void defect(Throwable failure) {
-        log.error("server {}: the core failed", config.self(), failure);
+        LOG.error("server {}: the core failed", config.self(), failure);
         halt(StopReason.failed(
                 "internal error: " + failure + "; please report this bug with the log lines above",
                 StopReason.EXIT_UNEXPECTED));

@@ -44,27 +44,12 @@ public final class TraceLog {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread writer;
     private volatile boolean hasWriter;
-    private final boolean isMuted;
 
     public TraceLog(ServerId self) {
-        this(self, false);
-    }
-
-    private TraceLog(ServerId self, boolean isMuted) {
-        this.isMuted = isMuted;
         this.self = self;
         this.subject = "server " + self;
         this.writer = new Thread(this::write, "matriarch-" + self + "-log");
         writer.setDaemon(true);
-    }
-
-    /** Returns a log for a server that is not real. Its host must not log or record anything either. */
-    public static TraceLog muted(ServerId self) {
-        return new TraceLog(self, true);
-    }
-
-    public boolean isMuted() {
-        return isMuted;
     }
 
     /** Starts the writer thread. Until then, lines are written synchronously. */
@@ -179,7 +164,7 @@ public final class TraceLog {
 
     private void log(TraceEvent event, Level level) {
         Logger log = loggerOf(event.topic());
-        if (log.isEnabledForLevel(level) && !isMuted) {
+        if (log.isEnabledForLevel(level)) {
             long eventMillis = System.currentTimeMillis();
             later(() ->
                     log.atLevel(level).addKeyValue(EVENT_TIME_KEY, eventMillis).log(textOf(event)));

@@ -39,7 +39,7 @@ final class MeasuredEnsemble implements AutoCloseable {
                 EnsembleOptions.of(directory, Flavor.MATRIARCH, SERVERS)
                         .withLauncher(build.launcher())
                         .withHeapMegabytes(HEAP_MEGABYTES)
-                        // A server would warm itself up between two bursts, and that work would count as theirs.
+                        // A 0.2.0 server would run its JIT warm-up during the bursts, and distort their results.
                         .withJvmFlag("-Dmatriarch.rehearsal=false")
                         .withJvmFlag(CpuTime.JVM_FLAG),
                 TIMEOUT);
