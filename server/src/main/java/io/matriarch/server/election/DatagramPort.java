@@ -45,6 +45,7 @@ public final class DatagramPort implements ElectionTransport {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramPort.class);
 
     private final ElectionAlgorithm algorithm;
+    private final NameLookup names;
     private final EventQueue events;
     private final ServerId self;
     private final DatagramAddresses addresses;
@@ -63,6 +64,7 @@ public final class DatagramPort implements ElectionTransport {
     public DatagramPort(
             Transport transport, NameLookup names, EventQueue events, ServerConfig config, Consumer<String> gaveUp) {
         this.algorithm = config.leadership().algorithm();
+        this.names = names;
         this.events = events;
         this.self = config.self();
         Map<ServerId, HostPort> configured = new TreeMap<>();
@@ -94,8 +96,8 @@ public final class DatagramPort implements ElectionTransport {
 
     @Override
     public void open() {
-        addresses.open();
         listener.open();
+        names.setMembers(addresses.hosts(), events::trace);
     }
 
     @Override

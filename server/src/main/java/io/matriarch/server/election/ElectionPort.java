@@ -48,6 +48,7 @@ public final class ElectionPort implements ElectionTransport {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPort.class);
 
     private final Transport transport;
+    private final NameLookup names;
     private final EventQueue events;
     private final AddressBook book;
     private final Dialler dialler;
@@ -92,6 +93,7 @@ public final class ElectionPort implements ElectionTransport {
             Consumer<String> gaveUp) {
         this.gates = gates;
         this.transport = transport;
+        this.names = names;
         this.events = events;
         this.warnings = new RepeatedWarnings(events);
         this.book = book;
@@ -139,6 +141,7 @@ public final class ElectionPort implements ElectionTransport {
     }
 
     private void membersChanged() {
+        names.setMembers(book.hosts(), events::trace);
         // A server that was removed from the ensemble keeps listening on its last address.
         if (book.own() != null) {
             ownOpening = ownOpening(book);
@@ -158,6 +161,7 @@ public final class ElectionPort implements ElectionTransport {
     @Override
     public void open() {
         listeners.open();
+        names.setMembers(book.hosts(), events::trace);
     }
 
     @Override
@@ -245,6 +249,8 @@ public final class ElectionPort implements ElectionTransport {
                     "the server at " + origin + " has the same id as this server, " + sid
                             + "; give each server a unique id in dataDir/myid");
         } else if (book.member(sid) != null) {
+            // A member that connects may have restarted at a new address.
+            book.electionAddresses(sid).forEach(address -> names.refresh(address.host()));
             contacts.with(sid).claims(opening.addresses());
             String twice = namesakes.called(
                     System.nanoTime(), sid, new DuplicateIdDetector.Origin(origin, opening.addresses()));

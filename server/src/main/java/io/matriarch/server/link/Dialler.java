@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to a server that may have several addresses. The next address is tried as soon as one fails, or in parallel if one is slow. The
- * first established connection wins, and the others are closed before any data is sent. Host names are resolved for each attempt. Core
- * thread only.
+ * first established connection wins, and the others are closed before any data is sent. A connection goes to the last known address
+ * of a host, and is closed if {@link NameLookup} finds that address out of date. Core thread only.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
 public final class Dialler {
     /** The delay before the next address is tried in parallel. A connection within one data center takes far less. */
     static final int HEAD_START_MILLIS = 50;
+
+    /** The interval between lookups while a host does not respond. A pod's old address often drops packets. */
+    private static final int RECHECK_MILLIS = 200;
 
     /** The earliest that a kernel gives up on a connect: Linux with {@code tcp_syn_retries=1}. The usual time is 21 to 127 seconds. */
     private static final long MIN_KERNEL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -108,41 +111,81 @@ public final class Dialler {
                 }
                 alarm = transport.loop().schedule(this::next, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             }
-            names.resolve(address.host(), new NameLookup.Answer() {
-                @Override
-                public void found(InetAddress found) {
-                    connect(found, address);
-                }
-
-                @Override
-                public void failed(String why) {
-                    fail(address, new Obstacle(Obstacle.Kind.UNKNOWN_NAME, why));
-                }
-            });
+            names.resolve(address.host(), new Target(address));
         }
 
-        private void connect(InetAddress found, HostPort address) {
-            if (isOver) {
-                return;
+        /** The connection to one of the addresses, which follows its host to a new IP address. */
+        private final class Target implements NameLookup.Answer {
+            private final HostPort address;
+            private @Nullable ChannelFuture latest;
+
+            Target(HostPort address) {
+                this.address = address;
             }
-            Bootstrap bootstrap = transport
-                    .client(timeoutMillis, new ChannelInboundHandlerAdapter())
-                    .option(ChannelOption.SO_KEEPALIVE, true);
-            long startNanos = System.nanoTime();
-            ChannelFuture connecting = bootstrap.connect(found, address.port());
-            connecting.channel().attr(DIALLED).set(new InetSocketAddress(found, address.port()));
-            dialling.add(connecting.channel());
-            connecting.addListener(done -> {
-                if (isOver) {
-                    connecting.channel().close();
-                } else if (done.isSuccess()) {
-                    dialling.remove(connecting.channel());
-                    cancel();
-                    outcome.connected(connecting.channel(), address);
-                } else {
-                    fail(address, obstacle(done.cause(), System.nanoTime() - startNanos, address));
+
+            @Override
+            public void found(InetAddress found) {
+                if (latest == null) {
+                    connect(found);
+                } else if (!latest.isDone()) {
+                    moved(found);
                 }
-            });
+            }
+
+            @Override
+            public void failed(String why) {
+                if (latest == null) {
+                    fail(address, new Obstacle(Obstacle.Kind.UNKNOWN_NAME, why));
+                }
+            }
+
+            /** Also closes an established connection, because the old address may now belong to another server. */
+            @Override
+            public void moved(InetAddress found) {
+                ChannelFuture outdated = latest;
+                if (outdated == null
+                        || new InetSocketAddress(found, address.port()).equals(addressOf(outdated.channel()))) {
+                    return;
+                }
+                if (!outdated.isDone()) {
+                    connect(found);
+                }
+                dialling.remove(outdated.channel());
+                outdated.channel().close();
+            }
+
+            private void connect(InetAddress found) {
+                if (isOver) {
+                    return;
+                }
+                Bootstrap bootstrap = transport
+                        .client(timeoutMillis, new ChannelInboundHandlerAdapter())
+                        .option(ChannelOption.SO_KEEPALIVE, true);
+                long startNanos = System.nanoTime();
+                ChannelFuture connecting = bootstrap.connect(found, address.port());
+                latest = connecting;
+                connecting.channel().attr(DIALLED).set(new InetSocketAddress(found, address.port()));
+                dialling.add(connecting.channel());
+                ScheduledFuture<?> rechecks = transport
+                        .loop()
+                        .scheduleWithFixedDelay(
+                                () -> names.resolve(address.host(), this),
+                                RECHECK_MILLIS,
+                                RECHECK_MILLIS,
+                                TimeUnit.MILLISECONDS);
+                connecting.addListener(done -> {
+                    rechecks.cancel(false);
+                    if (isOver || !connecting.equals(latest)) {
+                        connecting.channel().close();
+                    } else if (done.isSuccess()) {
+                        dialling.remove(connecting.channel());
+                        cancel();
+                        outcome.connected(connecting.channel(), address);
+                    } else {
+                        fail(address, obstacle(done.cause(), System.nanoTime() - startNanos, address));
+                    }
+                });
+            }
         }
 
         private void fail(HostPort address, Obstacle obstacle) {

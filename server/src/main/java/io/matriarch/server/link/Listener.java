@@ -162,6 +162,14 @@ public final class Listener {
             public void failed(String why) {
                 awaitName(attempted, why);
             }
+
+            @Override
+            public void moved(InetAddress address) {
+                if (attempted == generation) {
+                    close();
+                    open();
+                }
+            }
         });
     }
 

@@ -4,6 +4,7 @@ import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
+import io.matriarch.server.link.NameLookup;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import io.netty.util.NetUtil;
@@ -21,16 +22,19 @@ import org.jspecify.annotations.Nullable;
 final class PeerHostnameVerifier {
     private final QuorumTls config;
     private final AddressBook book;
+    private final NameLookup lookup;
 
-    PeerHostnameVerifier(QuorumTls config, AddressBook book) {
+    PeerHostnameVerifier(QuorumTls config, AddressBook book, NameLookup lookup) {
         this.config = config;
         this.book = book;
+        this.lookup = lookup;
     }
 
     /** Verifies the certificate on an outgoing connection to {@code address}. Returns null to accept it, or a one-line reason. */
     @Nullable
     String verifyOutgoing(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
-        return verifyOutgoing(config, certificate, address, remote);
+        String objection = verifyOutgoing(config, certificate, address, remote);
+        return objection != null && isAddress(address.host()) && hasKnownName(certificate, remote) ? null : objection;
     }
 
     /** The same check for a caller that is not a member. */
@@ -67,10 +71,19 @@ final class PeerHostnameVerifier {
                 return null;
             }
         }
+        if (hasKnownName(certificate, remote)) {
+            return null;
+        }
         return "certificate of the server that connected from " + literal + " is for " + names
                 + ", which matches neither a configured member nor that address; issue a certificate with the host"
                 + " of a server line as a subject alternative name, or set"
                 + " ssl.quorum.clientHostnameVerification=false";
+    }
+
+    /** Returns whether the certificate matches the last known reverse DNS name of a member's address. Otherwise DNS decides. */
+    private boolean hasKnownName(X509Certificate certificate, InetSocketAddress remote) {
+        String name = config.allowsReverseLookup() ? lookup.knownName(remote.getAddress()) : null;
+        return name != null && CertificateNames.of(certificate).include(name);
     }
 
     /** Returns whether {@code host} is an IP address literal. */

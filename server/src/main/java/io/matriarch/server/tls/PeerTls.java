@@ -2,8 +2,10 @@ package io.matriarch.server.tls;
 
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.Gate;
+import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.RepeatedWarnings;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -37,9 +39,24 @@ public final class PeerTls implements Gate {
             AddressBook book,
             RepeatedWarnings warnings,
             int handshakeTimeoutMillis) {
+        this(context, loop, book, new NameLookup(loop), warnings, handshakeTimeoutMillis);
+    }
+
+    /** Creates a gate that also accepts the members' last known reverse DNS names in {@code lookup}. */
+    @Internal
+    public PeerTls(
+            TlsContext context,
+            EventLoop loop,
+            AddressBook book,
+            NameLookup lookup,
+            RepeatedWarnings warnings,
+            int handshakeTimeoutMillis) {
         this.config = context.config();
         this.book = book;
-        this.names = new PeerHostnameVerifier(config, book);
+        this.names = new PeerHostnameVerifier(config, book, lookup);
+        if (config.allowsReverseLookup() && (config.verifiesServers() || config.verifiesClients())) {
+            lookup.keepReverseNames();
+        }
         this.handshakes = new Handshakes(context, loop, warnings, handshakeTimeoutMillis, null, 0);
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.server.election;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
@@ -12,6 +13,7 @@ import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.NameLookup;
 import io.matriarch.server.link.PeerGates;
 import io.matriarch.server.link.RecordedEvents;
+import io.matriarch.server.link.ScriptedNames;
 import io.matriarch.server.link.Transport;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -47,7 +49,8 @@ class ElectionPortTest {
     Path dir;
 
     private final Transport transport = new Transport("test-election");
-    private final NameLookup names = new NameLookup(transport.loop());
+    private final ScriptedNames dns = new ScriptedNames();
+    private final NameLookup names = new NameLookup(transport.loop(), dns);
     private final RecordedEvents events = new RecordedEvents();
     private final List<MemberConfig> members = new ArrayList<>();
     private AddressBook book = new AddressBook(new ServerId(2), members);
@@ -242,6 +245,21 @@ class ElectionPortTest {
                 in.readNBytes(in.readInt());
                 assertThat(in.read()).isEqualTo(-1);
             }
+        }
+    }
+
+    @Test
+    void memberThatWasNeverDialed_isReachedAfterItsRecordIsWithdrawn() throws Exception {
+        try (ServerSocket atOne = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            dns.set("one.example", "127.0.0.1");
+            members.set(0, MemberConfig.participant(1, "one.example", FreePorts.next(), atOne.getLocalPort()));
+            onLoop(() -> book.replace(members, List.of()));
+            await().until(() -> CompletableFuture.supplyAsync(
+                            () -> names.knownAddress("one.example") != null, transport.loop())
+                    .join());
+            dns.set("one.example");
+            onLoop(() -> port.send(new ServerId(1), vote(1)));
+            assertThat(events.next(Event.ElectionLinkUp.class).peer()).isEqualTo(new ServerId(1));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.matriarch.server.tls;
 
+import static io.matriarch.harness.await.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -21,6 +22,7 @@ import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PeerGates;
 import io.matriarch.server.link.RecordedEvents;
 import io.matriarch.server.link.RepeatedWarnings;
+import io.matriarch.server.link.ScriptedNames;
 import io.matriarch.server.link.Transport;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.Bytes;
@@ -64,7 +66,7 @@ class PeerTlsTest {
     private static KeyStoreFile trust;
 
     private final Transport transport = new Transport("test-tls");
-    private final NameLookup names = new NameLookup(transport.loop());
+    private NameLookup names = new NameLookup(transport.loop());
     private final RecordedEvents events = new RecordedEvents();
     private final List<PeerTls> gates = new ArrayList<>();
     private AddressBook book = new AddressBook(new ServerId(1), List.of());
@@ -324,6 +326,47 @@ class PeerTlsTest {
     }
 
     @Test
+    void lastKnownReverseName_isAcceptedInBothDirectionsWithoutDns() throws Exception {
+        ScriptedNames dns = new ScriptedNames();
+        names = new NameLookup(transport.loop(), dns);
+        own = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
+        QuorumPort quorum = port(new QuorumTls(
+                true,
+                false,
+                good,
+                trust,
+                List.of("TLSv1.3"),
+                List.of(),
+                QuorumTls.ClientAuth.NEED,
+                true,
+                true,
+                true,
+                QuorumTls.Revocation.UNCHECKED,
+                300,
+                false));
+        dns.set("elsewhere.example", "127.0.0.1");
+        onLoop(() -> names.setMembers(book.hosts(), events::trace));
+        await().until(() -> CompletableFuture.supplyAsync(
+                        () -> names.knownName(InetAddress.getLoopbackAddress()) != null, transport.loop())
+                .join());
+        dns.set("elsewhere.example");
+
+        onLoop(quorum::listen);
+        try (Socket learner = tlsSocket(elsewhere)) {
+            sayPacket(learner);
+            heardPacket();
+        }
+        events.next(Event.LinkDown.class);
+        try (SSLServerSocket leader = leader(elsewhere)) {
+            connect(quorum, -1, "127.0.0.1", leader.getLocalPort());
+            try (Socket learner = leader.accept()) {
+                sayPacket(learner);
+                events.next(Event.LeaderLinkUp.class);
+            }
+        }
+    }
+
+    @Test
     void pemFilesServeAsWell() throws Exception {
         listen(Certificates.tls(certificates.asPem(good), certificates.asTrustedPem(good), true, false));
         try (Socket learner = tlsSocket(good)) {
@@ -350,8 +393,7 @@ class PeerTlsTest {
 
     private QuorumPort port(QuorumTls tls) {
         book = new AddressBook(own.sid(), List.of(own, MemberConfig.participant(3, "localhost", 1, 2)));
-        PeerTls gate = new PeerTls(new TlsContext(tls), transport.loop(), book, new RepeatedWarnings(events), 5000);
-        gates.add(gate);
+        PeerTls gate = gate(tls);
         return new QuorumPort(
                 transport,
                 names,
@@ -364,7 +406,8 @@ class PeerTlsTest {
     }
 
     private PeerTls gate(QuorumTls tls) {
-        PeerTls gate = new PeerTls(new TlsContext(tls), transport.loop(), book, new RepeatedWarnings(events), 5000);
+        PeerTls gate =
+                new PeerTls(new TlsContext(tls), transport.loop(), book, names, new RepeatedWarnings(events), 5000);
         gates.add(gate);
         return gate;
     }

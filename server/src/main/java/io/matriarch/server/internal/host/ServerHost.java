@@ -163,7 +163,8 @@ public final class ServerHost implements CoreLoop.Owner {
         RepeatedWarnings peerWarnings = new RepeatedWarnings(coreLoop);
         this.peerTls = keys.servers() == null || config.isStandalone()
                 ? null
-                : new PeerTls(keys.servers(), transport.loop(), book, peerWarnings, config.openingTimeoutMillis());
+                : new PeerTls(
+                        keys.servers(), transport.loop(), book, names, peerWarnings, config.openingTimeoutMillis());
         this.gates = new PeerGates(
                 peerTls == null ? Gate.OPEN : PeerAuthorization.after(peerTls, config, book, peerWarnings),
                 config.quorumSasl()
