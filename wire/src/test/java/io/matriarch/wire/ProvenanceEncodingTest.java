@@ -2,19 +2,19 @@ package io.matriarch.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.HistoryClaim.Stored;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.election.RepairMessage;
 import io.matriarch.wire.quorum.LeaderInfo;
 import io.matriarch.wire.quorum.LearnerInfo;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Random;
 import java.util.Map;
-import io.matriarch.wire.election.RepairMessage;
-import io.matriarch.wire.election.CopyMessage;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

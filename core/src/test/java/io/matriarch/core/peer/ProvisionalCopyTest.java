@@ -122,9 +122,8 @@ class ProvisionalCopyTest {
         for (int repeat = 0; repeat < 3; repeat++) {
             exchange(wiped.afterMillis(100), two.afterMillis(100), one.afterMillis(100));
         }
-        assertThat(List.of(one, two))
-                .allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
-                        .anyMatch(dial -> dial.leader().value() == 3));
+        assertThat(List.of(one, two)).allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
+                .anyMatch(dial -> dial.leader().value() == 3));
     }
 
     @Test
@@ -165,7 +164,9 @@ class ProvisionalCopyTest {
         wiped.step(new Event.ElectionLinkDown(new ServerId(1)));
         hears(wiped, 1, Provenance.founded(EnsembleId.ofRecovery(9, 1)), Zxid.of(9, 1));
 
-        assertThat(wiped.effects(Effect.DiscardHistory.class)).singleElement().matches(Effect.DiscardHistory::hadZnodes);
+        assertThat(wiped.effects(Effect.DiscardHistory.class))
+                .singleElement()
+                .matches(Effect.DiscardHistory::hadZnodes);
         assertThat(wiped.status().integrity().holdsCopy()).isFalse();
         assertThat(wiped.status().integrity().foreignPeers()).isEmpty();
     }

@@ -42,10 +42,8 @@ class LeaderTimeoutClausesTest {
 
     @Test
     void weAskForThemIfWeKnowThem() {
-        assertThat(capabilitiesAsked(follower))
-                .isEqualTo(191 | Capabilities.KEEPS_ALIVE | Capabilities.EMPTY);
-        assertThat(capabilitiesAsked(new PeerFixture(1, 3)))
-                .isEqualTo(183 | Capabilities.EMPTY);
+        assertThat(capabilitiesAsked(follower)).isEqualTo(191 | Capabilities.KEEPS_ALIVE | Capabilities.EMPTY);
+        assertThat(capabilitiesAsked(new PeerFixture(1, 3))).isEqualTo(183 | Capabilities.EMPTY);
     }
 
     private static int capabilitiesAsked(PeerFixture server) {

@@ -50,8 +50,9 @@ public final class SyncKeys {
             .doc("Observers are rejected while this many servers are receiving a diff.")
             .explain("observers wait while {} servers are receiving a diff");
     public static final Key<Boolean> CONDITIONAL_COMMITS = SECTION.bool("matriarch.conditionalCommits", false)
-            .doc("If true on the leader and on a follower, that follower [confirms a write one round trip sooner]"
-                    + "(../guide/multi-site.md#conditional-commits). Plain reads at other servers then miss it more often.")
+            .doc(
+                    "If true on the leader and on a follower, that follower [confirms a write one round trip sooner]"
+                            + "(../guide/multi-site.md#conditional-commits). Plain reads at other servers then miss it more often.")
             .explain(
                     "a follower may confirm a write before the other servers have applied it",
                     "a follower confirms a write after the leader has committed it, as in ZooKeeper");

@@ -75,7 +75,11 @@ public final class AdmissionRules {
      * @param reportsNothing whether the ACKEPOCH has epoch 0 and zxid 0
      */
     public static boolean mustAwaitVoters(
-            Provenance own, boolean isLeaderEmpty, Applicant learner, boolean reportsNothing, boolean awaitsAddedVoter) {
+            Provenance own,
+            boolean isLeaderEmpty,
+            Applicant learner,
+            boolean reportsNothing,
+            boolean awaitsAddedVoter) {
         boolean isIncautious = learner.isUnjoined() ? awaitsAddedVoter : reportsNothing;
         return isIncautious && !isNew(own, isLeaderEmpty, learner);
     }

@@ -48,7 +48,8 @@ final class JoinRules {
      * @param isUnrelated tests whether no transactions can lead from the server's tree to that snapshot
      */
     static boolean refusesSnapshot(HistoryState state, Holding own, Provenance leader, BooleanSupplier isUnrelated) {
-        boolean lacksId = leader.ensemble().isKnown() && !own.hasId() && own.end().isKnown();
+        boolean lacksId =
+                leader.ensemble().isKnown() && !own.hasId() && own.end().isKnown();
         return (lacksId || state.isUnshared()) && !own.isCopy() && isUnrelated.getAsBoolean();
     }
 

@@ -33,7 +33,8 @@ final class StartRules {
      * without it, so its history then stays theirs.
      */
     static boolean runsAlone(IdentityFiles files, boolean isReconfigured) {
-        return !isReconfigured || (files.isMarked() && !files.mark().sharedUpTo().equals(Zxid.NONE));
+        return !isReconfigured
+                || (files.isMarked() && !files.mark().sharedUpTo().equals(Zxid.NONE));
     }
 
     /** The mark of a server that starts alone. It covers no epoch until {@link #extendMark}. */

@@ -108,7 +108,8 @@ final class SurvivalRules {
     boolean isCopySuperseded() {
         return own.isCopy()
                 && situation.anyVoter(voter -> voter.holding().content() == Content.ZNODES
-                        && (own.conflictsWith(voter.holding()) || (voter.holding().hasId() && !own.hasId())));
+                        && (own.conflictsWith(voter.holding())
+                                || (voter.holding().hasId() && !own.hasId())));
     }
 
     // --- the exception: servers without an ID, such as ZooKeeper's, show only an epoch and a zxid ---

@@ -52,7 +52,8 @@ final class VotingRules {
             return new Ballot.Withheld(List.of());
         }
         HistoryEnd floor = floor();
-        boolean hasNewest = situation.own().isCopy() && !floor.isAfter(situation.own().end());
+        boolean hasNewest =
+                situation.own().isCopy() && !floor.isAfter(situation.own().end());
         return floor.isKnown() && !hasNewest ? new Ballot.Restricted(floor) : new Ballot.Free();
     }
 

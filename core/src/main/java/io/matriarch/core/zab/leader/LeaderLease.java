@@ -108,7 +108,8 @@ final class LeaderLease {
         if (follower.slowPacketAt == null) {
             return bound;
         }
-        long heard = LinkHeartbeats.boundAfter(follower.slowPacketAt.nanos(), limits.heartbeat().minMillis());
+        long heard = LinkHeartbeats.boundAfter(
+                follower.slowPacketAt.nanos(), limits.heartbeat().minMillis());
         return heard - bound > 0 ? heard : bound;
     }
 

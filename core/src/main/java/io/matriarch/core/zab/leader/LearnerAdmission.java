@@ -133,7 +133,9 @@ final class LearnerAdmission {
     void established() {
         Set<ServerId> all = zab.verifier().voters();
         if (AdmissionRules.createsId(
-                provenance().ensemble(), all, all.stream().filter(this::supportsIds).toList())) {
+                provenance().ensemble(),
+                all,
+                all.stream().filter(this::supportsIds).toList())) {
             guard.createId();
         }
         announce();

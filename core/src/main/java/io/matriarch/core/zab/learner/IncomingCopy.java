@@ -1,13 +1,13 @@
 package io.matriarch.core.zab.learner;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.identity.HistoryEnd;
 import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
@@ -46,9 +46,8 @@ public final class IncomingCopy {
         this.id = id;
         this.header = header;
         requireAcceptable();
-        this.lastSeen = zab.configurations().mayChange()
-                ? Configurations.parse(Bytes.utf8(header.configuration()))
-                : null;
+        this.lastSeen =
+                zab.configurations().mayChange() ? Configurations.parse(Bytes.utf8(header.configuration())) : null;
         this.incoming = new IncomingTree(history, zab.out(), header.snapshotZxid(), true, null);
     }
 

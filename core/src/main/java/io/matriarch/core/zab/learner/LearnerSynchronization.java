@@ -205,7 +205,9 @@ final class LearnerSynchronization {
 
     static QuorumPacket greeting(ZabContext zab, ServerId leader) {
         long configVersion = zab.membership().committed().version();
-        boolean commitsIfDurable = zab.hasConditionalCommits() && !zab.isObserver() && !zab.observers().isServed();
+        boolean commitsIfDurable = zab.hasConditionalCommits()
+                && !zab.isObserver()
+                && !zab.observers().isServed();
         int capabilities = zab.capabilities()
                 | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
                 | (commitsIfDurable ? Capabilities.COMMITS_IF_DURABLE : 0)

@@ -80,8 +80,10 @@ class ConditionalCommitsTest {
     void aFollowerAsksForThemOnlyWithTheOption(boolean isOn) {
         PeerFixture follower = PeerFixture.withHistory(1, 3);
         (isOn ? follower.withConditionalCommits() : follower).turnsTo(3).accepts();
-        int capabilities = LearnerInfo.decode(
-                        follower.effects(Effect.SendPacket.class).get(0).packet().data())
+        int capabilities = LearnerInfo.decode(follower.effects(Effect.SendPacket.class)
+                        .get(0)
+                        .packet()
+                        .data())
                 .capabilities();
         assertThat((capabilities & Capabilities.COMMITS_IF_DURABLE) != 0).isEqualTo(isOn);
     }
