@@ -1,6 +1,7 @@
 package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Membership;
@@ -42,6 +43,9 @@ final class CommitTracker {
     private @Nullable ServerId successor;
     /** The last proposal made while the latest reconfiguration was pending; null once that proposal is committed. */
     private @Nullable Zxid proposedMeanwhile;
+
+    /** The connection of the learner that forwarded the last write; null if none has. */
+    private @Nullable LinkId lastWriter;
 
     /** Receives the outcome of proposals. */
     interface Listener {
@@ -87,6 +91,11 @@ final class CommitTracker {
         }
         history.append(proposal);
         links.propose(Proposal.packet(proposal.entry()));
+    }
+
+    /** Records that the next proposal is for a client of {@code learner}. */
+    void forwardedBy(LearnerLink learner) {
+        lastWriter = learner.id;
     }
 
     /** Whether {@code sid} is this server or an up-to-date follower. A reconfiguration may rely only on such servers. */
@@ -176,7 +185,7 @@ final class CommitTracker {
         }
     }
 
-    /** Commits up to {@code quorumHas}. A follower that supports cumulative commits receives only the last COMMIT. */
+    /** Commits up to {@code quorumHas}. */
     private void commitThrough(Zxid quorumHas) {
         Zxid newest = null;
         for (Proposal proposal : history.pending()) {
@@ -188,13 +197,44 @@ final class CommitTracker {
                 // An ACK covers only the proposals of its epoch. Earlier ones commit when the epoch starts.
                 throw new IllegalStateException("cannot commit " + newest + " with the ACKs of " + quorumHas);
             }
-            links.committed(Proposal.commit(newest), link -> !link.isObserver && !link.has(Capabilities.CUMULATIVE));
-            links.committed(Proposal.inform(proposal.entry()), link -> link.isObserver);
             listener.committing(proposal);
         }
         if (newest != null) {
-            links.committed(Proposal.commit(newest), link -> !link.isObserver && link.has(Capabilities.CUMULATIVE));
+            announce(newest);
             listener.committed(newest);
+        }
+    }
+
+    /**
+     * Sends the commits, to the learner of the last writer after all others. That client may tell another one about its write, whose plain
+     * read then finds the commit at its own server already.
+     */
+    private void announce(Zxid newest) {
+        ActiveLearner last = null;
+        for (ActiveLearner learner : links.active()) {
+            if (learner.link.id.equals(lastWriter)) {
+                last = learner;
+            } else {
+                announce(newest, learner);
+            }
+        }
+        if (last != null) {
+            announce(newest, last);
+        }
+    }
+
+    /** A follower that supports cumulative commits receives only the last COMMIT. */
+    private void announce(Zxid newest, ActiveLearner learner) {
+        boolean isObserver = learner.link.isObserver;
+        if (!isObserver && learner.link.has(Capabilities.CUMULATIVE)) {
+            learner.order.committed(Proposal.commit(newest));
+            return;
+        }
+        for (Proposal proposal : history.pending()) {
+            if (proposal.zxid().isAfter(newest)) {
+                break;
+            }
+            learner.order.committed(isObserver ? Proposal.inform(proposal.entry()) : Proposal.commit(proposal.zxid()));
         }
     }
 

@@ -167,6 +167,9 @@ final class Proposer {
                 : preparation.refuse(request, zxid, wallMillis, refusal);
         sessions.wrote(request.sessionId(), txn, zxid, origin);
         lastProposed = zxid;
+        if (origin != null) {
+            commitment.forwardedBy(origin);
+        }
         commitment.propose(Proposal.of(txn));
     }
 
