@@ -19,7 +19,7 @@ import java.util.List;
  * the process runs. {@code machine_faults.c} does it, a library that stands between the process and the C library; the test is skipped
  * where that cannot be compiled or loaded.
  */
-final class MachineFaults {
+public final class MachineFaults {
     private static final Path SOURCE = Path.of("src", "test", "native", "machine_faults.c");
     private static final int SIZE_BYTES = 32;
     private static final int CLOCK_AHEAD_NANOS = 0;
@@ -49,6 +49,11 @@ final class MachineFaults {
                 .arguments(SOURCE.toAbsolutePath().toString(), "-ldl", "-pthread")
                 .run();
         assumeTrue(compiled.exitCode() == 0, compiled::toString);
+        return using(library, directory);
+    }
+
+    /** Like {@link #in}, with a library that is already compiled, and an existing directory. */
+    public static MachineFaults using(Path library, Path directory) throws IOException {
         Path file = directory.resolve("machine_faults").toAbsolutePath();
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -59,7 +64,7 @@ final class MachineFaults {
     }
 
     /** What stands before a command that shall suffer from them. */
-    List<String> words() {
+    public List<String> words() {
         return List.of("env", "LD_PRELOAD=" + library, "MACHINE_FAULTS=" + file);
     }
 
@@ -69,7 +74,7 @@ final class MachineFaults {
     }
 
     /** From now on each force takes so much longer; those that wait already end. */
-    void forceTakes(Duration longer) {
+    public void forceTakes(Duration longer) {
         numbers.putLong(FORCE_DELAY_MILLIS, longer.toMillis());
     }
 

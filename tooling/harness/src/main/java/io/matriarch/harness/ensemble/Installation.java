@@ -78,7 +78,8 @@ public final class Installation {
         return Optional.ofNullable(System.getProperty(LAUNCHER_PROPERTY)).map(Path::of);
     }
 
-    static Path apacheLibrary() {
+    /** Returns the directory with the jars of the default ZooKeeper release. */
+    public static Path apacheLibrary() {
         return existing(APACHE_LIBRARY, "build it with: mvn -pl tooling/harness -am package -DskipTests");
     }
 

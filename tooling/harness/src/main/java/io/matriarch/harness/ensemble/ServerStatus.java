@@ -22,7 +22,7 @@ public record ServerStatus(String mode, long zxid) {
     }
 
     /** Parses a {@code srvr} response. Returns empty if the server is not serving. */
-    static Optional<ServerStatus> parse(String srvr) {
+    public static Optional<ServerStatus> parse(String srvr) {
         String mode = null;
         long zxid = -1;
         for (String line : srvr.split("\n")) {
