@@ -1,0 +1,62 @@
+package io.matriarch.compat.parity;
+
+import io.matriarch.compat.parity.ParityComparison.Attempt;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rows of docs/reference/compatibility.md in which Matriarch does not serve because ZooKeeper's behavior would lose data. A row applies
+ * only if a server logged it in that trial, and it never excuses lost writes, stale reads or resources.
+ */
+enum Exemption {
+    /** Excuses no more downtime than the row's condition lasted, and the sessions that expire in such a time. */
+    EMPTY_VOTER("empty-voter", "does not vote (until it has heard from|while a voter)|An empty server counts only"),
+    /** Applies only if ZooKeeper did discard acknowledged writes. */
+    DIFFERENT_DATA("different-data", "belongs to another ensemble");
+
+    /** A client that hears nothing for two thirds of its 10 s session timeout gives up its connection. */
+    private static final double SESSION_AT_RISK_SECONDS = 6;
+
+    private final String row;
+    private final Pattern message;
+
+    Exemption(String row, String message) {
+        this.row = row;
+        this.message = Pattern.compile(message);
+    }
+
+    String row() {
+        return row;
+    }
+
+    static Set<Exemption> loggedIn(String log) {
+        return Stream.of(values())
+                .filter(row -> row.message.matcher(log).find())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the row that explains why the outcome is worse in this attempt, if any. */
+    static Optional<Exemption> find(UserOutcome outcome, Attempt attempt) {
+        return Stream.of(values())
+                .filter(row -> attempt.candidate().evidence().logged().contains(row) && row.excuses(outcome, attempt))
+                .findFirst();
+    }
+
+    private boolean excuses(UserOutcome outcome, Attempt attempt) {
+        double seconds = attempt.candidate().evidence().emptyVoterSeconds();
+        return switch (this) {
+            case EMPTY_VOTER ->
+                outcome.isDowntime()
+                        ? attempt.worstPair(outcome).excess(outcome) <= seconds
+                        : outcome == UserOutcome.LOST_SESSIONS && seconds >= SESSION_AT_RISK_SECONDS;
+            case DIFFERENT_DATA ->
+                attempt.reference().value(UserOutcome.LOST_WRITES) > 0
+                        && (outcome.isDowntime()
+                                || Set.of(UserOutcome.NO_RECOVERY, UserOutcome.UNFINISHED, UserOutcome.LOST_SESSIONS)
+                                        .contains(outcome));
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package io.matriarch.compat.parity;
+
+import static io.matriarch.compat.parity.SampleResult.attempt;
+import static io.matriarch.compat.parity.SampleResult.result;
+import static io.matriarch.compat.parity.UserOutcome.LOST_WRITES;
+import static io.matriarch.compat.parity.UserOutcome.NO_RECOVERY;
+import static io.matriarch.compat.parity.UserOutcome.NO_WRITES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.compat.parity.ParityComparison.Judgment;
+import io.matriarch.harness.ensemble.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ExemptionTest {
+    private static final String WAITS =
+            "server 1 has no data, but its ensemble has. It does not vote until it has heard from server 2";
+    private static final String FOREIGN = "server 3 belongs to another ensemble, 0x17";
+
+    @Test
+    void emptyVoter_excusesTheTimeThatAVoterWasMissing_andIsNamed() {
+        ParityComparison comparison = new ParityComparison(
+                List.of(attempt(result(NO_WRITES, 1), result(NO_WRITES, 12).logging(WAITS, 10))), 1);
+        assertThat(comparison.judgment()).isEqualTo(Judgment.EXCUSED);
+        assertThat(ParityReport.describe(comparison)).contains("empty-voter");
+    }
+
+    @Test
+    void emptyVoter_needsTheLogLine_andExcusesNoLongerWait() {
+        assertThat(attempt(result(NO_WRITES, 1), result(NO_WRITES, 12).logging("", 10))
+                        .isWorse(NO_WRITES))
+                .isTrue();
+        assertThat(attempt(result(NO_WRITES, 1), result(NO_WRITES, 30).logging(WAITS, 10))
+                        .isWorse(NO_WRITES))
+                .isTrue();
+        assertThat(attempt(result(NO_RECOVERY, 0), result(NO_RECOVERY, 1).logging(WAITS, 10))
+                        .isWorse(NO_RECOVERY))
+                .isTrue();
+    }
+
+    @Test
+    void differentData_appliesOnlyIfZooKeeperLostData() {
+        SampleResult stuck = result(NO_RECOVERY, 1).logging(FOREIGN, 0);
+        assertThat(attempt(result(LOST_WRITES, 40), stuck).exemption(NO_RECOVERY))
+                .contains(Exemption.DIFFERENT_DATA);
+        assertThat(attempt(result(LOST_WRITES, 0), stuck).isWorse(NO_RECOVERY)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOST_WRITES", "STALE_READS", "STALE_READS_IN_EVENTS", "PEAK_CPU", "PEAK_MEMORY"})
+    void dataAndResources_areNeverExcused(UserOutcome outcome) {
+        assertThat(attempt(result(LOST_WRITES, 1), result(outcome, 90).logging(WAITS + FOREIGN, 100))
+                        .isWorse(outcome))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowIsInTheManual(Exemption exemption) throws IOException {
+        assertThat(Files.readString(Installation.home().orElseThrow().resolve("docs/reference/compatibility.md")))
+                .contains("| `" + exemption.row() + "` |");
+    }
+}

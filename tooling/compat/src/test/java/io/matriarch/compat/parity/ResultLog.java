@@ -1,0 +1,65 @@
+package io.matriarch.compat.parity;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A file with one {@link TrialResult} per line, appended as the trials finish. Thread-safe. */
+final class ResultLog {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path file;
+    private final List<TrialResult> results = new ArrayList<>();
+
+    /** Reads the file, if it exists. */
+    ResultLog(Path file) throws IOException {
+        this.file = file;
+        if (Files.exists(file)) {
+            for (String line : Files.readAllLines(file)) {
+                results.add(JSON.readValue(line, TrialResult.class));
+            }
+        }
+    }
+
+    synchronized void add(TrialResult result) {
+        try {
+            Files.writeString(
+                    file, JSON.writeValueAsString(result) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+        results.add(result);
+    }
+
+    /** Looks up a sequence by its text, because a seed means another sequence once the generator changes. */
+    synchronized Optional<TrialResult> find(String sequence, String product, int attempt) {
+        return results.stream()
+                .filter(result -> result.sequence().equals(sequence)
+                        && result.product().equals(product)
+                        && result.attempt() == attempt)
+                .findFirst();
+    }
+
+    synchronized List<TrialResult> all() {
+        return List.copyOf(results);
+    }
+
+    /** Returns the comparison of the attempts that both products have finished. */
+    ParityComparison comparison(String sequence, String product, int maxAttempts) {
+        List<ParityComparison.Attempt> attempts = new ArrayList<>();
+        for (int attempt = 1; attempt <= maxAttempts; attempt++) {
+            Optional<TrialResult> reference = find(sequence, ServerBuild.REFERENCE, attempt);
+            Optional<TrialResult> candidate = find(sequence, product, attempt);
+            if (reference.isPresent() && candidate.isPresent()) {
+                attempts.add(new ParityComparison.Attempt(reference.get(), candidate.get()));
+            }
+        }
+        return new ParityComparison(attempts, maxAttempts);
+    }
+}

@@ -1,0 +1,62 @@
+package io.matriarch.compat.parity;
+
+import io.matriarch.compat.parity.ParityComparison.Attempt;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds the results of imaginary trials. Outcomes that are not set are zero. */
+final class SampleResult {
+    static final String SEQUENCE =
+            "voters=3 observers=0 tls=none tick=500 latency=0 members=zoo.cfg: replace-disk(at=leader)";
+
+    private final Map<UserOutcome, Double> values = new EnumMap<>(UserOutcome.class);
+    private TrialResult.GuardEvidence evidence = new TrialResult.GuardEvidence(Set.of(), 0);
+    private final List<Map<UserOutcome, Double>> steps = new ArrayList<>();
+    private long stallMillis;
+
+    static SampleResult result(UserOutcome outcome, double value) {
+        return new SampleResult().and(outcome, value);
+    }
+
+    static Attempt attempt(SampleResult reference, SampleResult candidate) {
+        return new Attempt(reference.on(ServerBuild.REFERENCE), candidate.on("matriarch"));
+    }
+
+    SampleResult and(UserOutcome outcome, double value) {
+        values.put(outcome, value);
+        return this;
+    }
+
+    SampleResult step(UserOutcome outcome, double seconds) {
+        steps.add(Map.of(outcome, seconds));
+        values.merge(outcome, seconds, Double::sum);
+        return this;
+    }
+
+    SampleResult logging(String log, double emptyVoterSeconds) {
+        evidence = new TrialResult.GuardEvidence(Exemption.loggedIn(log), emptyVoterSeconds);
+        return this;
+    }
+
+    SampleResult starved() {
+        stallMillis = TrialResult.MAX_STALL_MILLIS + 1;
+        return this;
+    }
+
+    TrialResult on(String product) {
+        return new TrialResult(
+                "seed-1",
+                SEQUENCE,
+                product,
+                false,
+                1,
+                values,
+                steps,
+                evidence,
+                new TrialResult.Cost(30, 10, stallMillis, 1),
+                "logs/1");
+    }
+}

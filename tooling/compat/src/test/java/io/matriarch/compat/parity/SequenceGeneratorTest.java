@@ -1,0 +1,95 @@
+package io.matriarch.compat.parity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SequenceGeneratorTest {
+    private final List<EventSequence> sequences =
+            LongStream.rangeClosed(1, 200).mapToObj(SequenceGenerator::generate).toList();
+
+    @Test
+    void seedDeterminesTheSequence() {
+        assertThat(LongStream.rangeClosed(1, 200)
+                        .mapToObj(SequenceGenerator::generate)
+                        .toList())
+                .isEqualTo(sequences);
+        assertThat(Set.copyOf(sequences)).hasSizeGreaterThan(190);
+    }
+
+    @Test
+    void printedSequence_canBeParsed() {
+        assertThat(sequences.stream()
+                        .map(EventSequence::toString)
+                        .map(EventSequence::parse)
+                        .toList())
+                .isEqualTo(sequences);
+    }
+
+    @Test
+    void invalidEvent_isRejectedWithItsSyntax() {
+        assertThatThrownBy(() -> OperatorEvent.parse("kill(at=nobody,for=3)"))
+                .hasMessageContainingAll("nobody", "leader|follower");
+        assertThatThrownBy(() -> OperatorEvent.parse("explode(at=leader)"))
+                .hasMessageContainingAll("explode", "dns-outage");
+    }
+
+    @Test
+    void seedsCoverEachEvent_aloneAndInPairs() {
+        assertThat(kindsInSteps(step -> step.size() == 1))
+                .containsAll(EnumSet.complementOf(EnumSet.of(EventKind.BURST)));
+        assertThat(kindsInSteps(step -> step.size() > 1)).containsAll(EnumSet.complementOf(EnumSet.of(EventKind.IDLE)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AT", "PROBE", "DISK", "ORDER", "DROP", "REPLY"})
+    void seedsCoverEachChoice(EventParameter parameter) {
+        assertThat(sequences.stream()
+                        .flatMap(sequence -> sequence.events().stream())
+                        .filter(event -> event.has(parameter))
+                        .map(event -> event.text(parameter)))
+                .contains(parameter.pattern().split("\\|"));
+    }
+
+    @Test
+    void seedsCoverEachTopology() {
+        List<Topology> topologies =
+                sequences.stream().map(EventSequence::topology).toList();
+        assertThat(topologies.stream().map(topology -> topology.voters() + "+" + topology.observers()))
+                .contains("3+0", "3+1", "5+0", "5+1");
+        assertThat(topologies.stream().map(Topology::tls)).contains(Topology.Tls.values());
+    }
+
+    @Test
+    void membershipChangesRepeatedly_byBothMethods() {
+        assertThat(sequences.stream()
+                        .filter(sequence -> sequence.toString().matches(".*shrink.*grow.*"))
+                        .map(sequence -> sequence.topology().isDynamic()))
+                .contains(true, false);
+    }
+
+    @Test
+    void sequencesAreShort() {
+        assertThat(sequences)
+                .allMatch(sequence ->
+                        sequence.events().size() >= 2 && sequence.events().size() <= 7);
+    }
+
+    private Set<EventKind> kindsInSteps(Predicate<List<OperatorEvent>> selection) {
+        return sequences.stream()
+                .flatMap(sequence -> sequence.steps().stream())
+                .filter(selection)
+                .flatMap(List::stream)
+                .map(OperatorEvent::kind)
+                .collect(Collectors.toSet());
+    }
+}

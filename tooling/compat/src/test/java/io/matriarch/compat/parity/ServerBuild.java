@@ -1,0 +1,74 @@
+package io.matriarch.compat.parity;
+
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.process.ProcessCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A product under test, with its name in the results.
+ *
+ * @param launcher the {@code bin/matriarch} of an unpacked tarball, or empty for ZooKeeper
+ */
+record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) {
+    static final String REFERENCE = "zookeeper";
+
+    private static final List<String> LIGHT_JIT = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:Tier3InvocationThreshold=2000",
+            "-XX:Tier3MinInvocationThreshold=1000",
+            "-XX:Tier3CompileThreshold=10000",
+            "-XX:Tier3BackEdgeThreshold=20000");
+
+    /** Returns ZooKeeper with the options of zkServer.sh. JMX is off, as with {@code JMXDISABLE=true}, which makes a start cheaper. */
+    static ServerBuild zooKeeper(String name, String archiveFlag) {
+        return new ServerBuild(
+                name,
+                Optional.empty(),
+                List.of("-XX:+HeapDumpOnOutOfMemoryError", "-XX:OnOutOfMemoryError=kill -9 %p", archiveFlag));
+    }
+
+    /** Returns Matriarch with the defaults of its launcher, after creating the class archive that a first start would create. */
+    static ServerBuild matriarch(String name, Path launcher) {
+        String command = ProcessCommand.of(launcher.toString(), "server")
+                .withJavaHome()
+                .env("MATRIARCH_DRY_RUN", "true")
+                .run()
+                .output();
+        if (!command.contains("-XX:SharedArchiveFile") && !command.contains("-XX:AOTCache")) {
+            ProcessCommand.of(launcher.toString(), "prepare")
+                    .withJavaHome()
+                    .env("MATRIARCH_ARCHIVE_KIND", "server")
+                    .run(Duration.ofMinutes(5))
+                    .checked();
+        }
+        return new ServerBuild(name, Optional.of(launcher), List.of());
+    }
+
+    /** Returns a copy whose JVM compiles little. The servers need less CPU time, but not that of production. */
+    ServerBuild withLightJit() {
+        return new ServerBuild(
+                name,
+                launcher,
+                Stream.concat(jvmFlags.stream(), LIGHT_JIT.stream()).toList());
+    }
+
+    boolean hasLightJit() {
+        return jvmFlags.containsAll(LIGHT_JIT);
+    }
+
+    EnsembleOptions options(Path directory, int count) {
+        EnsembleOptions options = EnsembleOptions.of(
+                        directory, launcher.isPresent() ? Flavor.MATRIARCH : Flavor.APACHE, count)
+                .withHeapMegabytes(0)
+                .withJvmFlag("-Xmx1000m");
+        for (String flag : jvmFlags) {
+            options = options.withJvmFlag(flag);
+        }
+        return launcher.map(options::withLauncher).orElse(options);
+    }
+}

@@ -1,0 +1,202 @@
+package io.matriarch.compat.parity;
+
+import io.matriarch.compat.fault.MachineFaults;
+import io.matriarch.harness.await.Await;
+import io.matriarch.harness.ensemble.Background;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** One server on its own host, with its own disk, host name and resolver. Overlapping events may call it concurrently. */
+final class ServerHost {
+    static final int CLIENT_PORT = 2181;
+    static final int SECURE_PORT = 2281;
+
+    /** The data is in memory, so each fsync gets the latency of a fast disk. */
+    private static final int FSYNC_MILLIS = 1;
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(200);
+    private static final String AS_OWN_HOST =
+            "mount --bind hosts /etc/hosts && mount --bind resolv.conf /etc/resolv.conf"
+                    + " && echo \"$0\" > /proc/sys/kernel/hostname && exec \"$@\"";
+
+    /** The state that the events have put the server in. A server that exits by itself remains RUNNING. */
+    private enum State {
+        STOPPED,
+        RUNNING,
+        FROZEN
+    }
+
+    private final ServerProcess process;
+    private final HostNetwork network;
+    private final MachineFaults disk;
+    private final Timeline timeline;
+    private final ResourceUse resources = new ResourceUse();
+    private volatile State state = State.STOPPED;
+    private volatile CompletableFuture<Void> startup = new CompletableFuture<>();
+    private volatile boolean isEmpty = true;
+
+    ServerHost(ServerProcess process, HostNetwork network, Path faultLibrary, Timeline timeline) throws IOException {
+        this.process = process;
+        this.network = network;
+        this.timeline = timeline;
+        disk = MachineFaults.using(faultLibrary, process.directory());
+        slowDisk(0);
+    }
+
+    int id() {
+        return process.sid();
+    }
+
+    Path directory() {
+        return process.directory();
+    }
+
+    InetSocketAddress address(int port) {
+        return new InetSocketAddress(network.address(id()), port);
+    }
+
+    ResourceUse resources() {
+        return resources;
+    }
+
+    boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    /** Returns whether the server runs and has opened its client port. The time until then depends mostly on the machine's load. */
+    boolean hasStarted() {
+        return isRunning() && startup.isDone();
+    }
+
+    /** Returns whether the server has served no client since it got its disk. */
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
+    void noteServed() {
+        if (isRunning()) {
+            isEmpty = false;
+        }
+    }
+
+    synchronized void start() {
+        if (state != State.STOPPED) {
+            return;
+        }
+        network.addHost(id());
+        String name = HostNetwork.name(id());
+        write("hosts", "127.0.0.1 localhost\n" + network.address(id()).getHostAddress() + " " + name + "\n");
+        // The default timeout of 5 s would be long in proportion to the events.
+        write("resolv.conf", "nameserver " + network.nameServerAddress() + "\nsearch .\noptions timeout:1\n");
+        List<String> wrapper = new ArrayList<>(network.wrapper(id()));
+        wrapper.addAll(List.of("unshare", "--mount", "--uts", "sh", "-c", AS_OWN_HOST, name));
+        wrapper.addAll(disk.words());
+        process.startWithWrapper(wrapper);
+        resources.follow(process.pid());
+        startup = Background.run(() ->
+                Await.isTrueWithin(STARTUP_TIMEOUT, STARTUP_POLL_INTERVAL, () -> !process.isAlive() || answersRuok()));
+        enter(State.RUNNING, "started");
+    }
+
+    /** Sends SIGTERM, and SIGKILL after ten seconds. */
+    synchronized void stop() {
+        thaw();
+        if (state == State.RUNNING) {
+            resources.sample();
+            enter(State.STOPPED, "gets SIGTERM");
+            try {
+                process.stop();
+            } catch (IllegalStateException killed) {
+                timeline.note("server " + id() + " did not exit, and was killed");
+            }
+        }
+    }
+
+    synchronized void kill() {
+        if (state != State.STOPPED) {
+            resources.sample();
+            enter(State.STOPPED, process.isAlive() ? "gets SIGKILL" : "had exited by itself");
+            process.kill();
+        }
+    }
+
+    synchronized void freeze() {
+        if (state == State.RUNNING && process.isAlive()) {
+            process.pause();
+            enter(State.FROZEN, "is frozen");
+        }
+    }
+
+    synchronized void thaw() {
+        if (state == State.FROZEN) {
+            process.resume();
+            enter(State.RUNNING, "continues");
+        }
+    }
+
+    /** Stops the server, does something to its host, and starts it. */
+    synchronized void restart(Runnable whileStopped) {
+        stop();
+        whileStopped.run();
+        start();
+    }
+
+    /** Deletes the data of a stopped server, and writes myid as its provisioning would. */
+    void replaceDisk() {
+        File data = directory().resolve("data").toFile();
+        ChildProcesses.delete(data);
+        data.mkdir();
+        write("data/myid", id() + "\n");
+        isEmpty = true;
+        timeline.note("server " + id() + " has an empty disk");
+    }
+
+    void slowDisk(int millis) {
+        disk.forceTakes(Duration.ofMillis(FSYNC_MILLIS + (long) millis));
+    }
+
+    boolean answersRuok() {
+        return send("ruok").startsWith("imok");
+    }
+
+    /** Returns the response to {@code srvr}, or empty if the server is not serving. */
+    Optional<ServerStatus> status() {
+        return ServerStatus.parse(send("srvr"));
+    }
+
+    void write(String file, String content) {
+        try {
+            Files.writeString(directory().resolve(file), content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String send(String word) {
+        try {
+            return FourLetterWord.send(address(CLIENT_PORT), word, PROBE_TIMEOUT);
+        } catch (IOException notListening) {
+            return "";
+        }
+    }
+
+    private void enter(State next, String description) {
+        state = next;
+        timeline.note("server " + id() + " " + description);
+    }
+}
