@@ -25,6 +25,8 @@ need_namespaces() {
     need ip=iproute2
 }
 
+need_tun() { unshare --net ip tuntap add probe mode tun || gap "requires permission to create TUN devices (/dev/net/tun)"; }
+
 need_history() {
     [ "$(git rev-parse --is-shallow-repository)" = false ] || gap "requires the released commits: git fetch --unshallow"
 }

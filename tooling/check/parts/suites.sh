@@ -203,6 +203,19 @@ overload_pass() {
     grep -q '^[0-9]* seeds; highest latency' "$work/$1.txt"
 }
 
+# parity SEED COUNT [OPTION...]: the tarball against ZooKeeper.
+parity() {
+    need_namespaces
+    need_tun
+    need gcc ss=iproute2 nsenter=util-linux
+    ready
+    build tooling/compat,dist
+    mkdir "$work/matriarch"
+    tar -xzf dist/target/matriarch-*.tar.gz -C "$work/matriarch" --strip-components 1
+    conclusive tooling/compat/src/trial/parity.sh run --matriarch "$work/matriarch/bin/matriarch" --dir "$CHECK_OUTPUT/parity" \
+        --seeds "$1+$2" --shrink-minutes 8 "${@:3}"
+}
+
 # --- tools and packages ----------------------------------------------------------------------------------------------------
 monitoring() {
     need python3
