@@ -2,6 +2,7 @@ package io.matriarch.core.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.peer.Entries;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedClient;
 import io.matriarch.core.peer.ScriptedLeader;
@@ -47,6 +48,18 @@ class SlowLinkClausesTest {
         ScriptedLeader from = follower.turnsTo(3).accepts().ofOursThatEchoes().leaderInfo(1);
         assertLeavesOnlyAfterTheLastBytes(
                 from.diff(Zxid.ZERO).newLeader(1).upToDate().beats(1, 200), 200);
+    }
+
+    @Test
+    void r33_aFollowerReportsEachHeartbeatThatWaitsBehindASlowFsync() {
+        ScriptedLeader from = follower.turnsTo(3).accepts().ofOursThatEchoes().leaderInfo(1);
+        from.diff(Zxid.ZERO).newLeader(1).upToDate().beats(1, 200).beats(2, 200);
+        follower.holdStorage();
+        from.proposes(Entries.entry(1, 1)).beats(3, 200).beats(4, 200).beats(5, 200);
+
+        assertThat(from.packets())
+                .filteredOn(packet -> packet.type() == PacketType.KEEPALIVE && packet.zxid() == RECEIVING.value())
+                .hasSize(2);
     }
 
     @Test

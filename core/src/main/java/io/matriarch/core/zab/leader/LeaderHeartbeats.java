@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * heartbeats bypass the disk meanwhile. The leader proposes nothing during that time, and the bypass is bounded.
  */
 public final class LeaderHeartbeats {
-    /** The zxid field of a KEEPALIVE that reports a slowly arriving packet, which delays the heartbeats behind it (ZAB-R33). */
+    /** The zxid field of a KEEPALIVE that reports a slowly arriving packet or a slow disk, either of which delays heartbeats (ZAB-R33). */
     public static final long RECEIVING = 1;
 
     /** A snapshot installation may take this long, or {@code initLimit} if that is longer, before the disk counts as hung. */

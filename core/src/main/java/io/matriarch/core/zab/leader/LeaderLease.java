@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
  * <p>The lease expires as soon as the voters that may have left could elect another leader. The leader then stops responding to clients
  * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down.
  *
- * <p>On a slow link, heartbeats can wait for seconds behind the transactions. A leader that still hears from such a follower is not cut
- * off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale read while the news of an election is in transit.
+ * <p>On a slow link, heartbeats can wait for seconds behind the transactions, and a slow disk delays their responses. A leader that
+ * still hears from such a follower is not cut off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale read while the news of an election is in transit.
  */
 final class LeaderLease {
     private final Membership membership;

@@ -81,6 +81,11 @@ public final class LeaderTimeout {
         hasLookedAgain = false;
     }
 
+    /** Whether the response to an earlier heartbeat still waits for the disk. */
+    boolean isEchoHeld() {
+        return isEchoHeld;
+    }
+
     /** Whether a fast heartbeat has arrived, so that this timeout is running. */
     boolean hasHeard() {
         return heard > 0;

@@ -217,6 +217,11 @@ public final class Learner implements ZabRole {
         if (watch.hasHeard()) {
             watch.restart();
         }
+        reportDelay();
+    }
+
+    /** Tells the leader that this server still follows, although its heartbeats or their responses are delayed (ZAB-R33). */
+    private void reportDelay() {
         if (synchronization.leaderSupports(Capabilities.KEEPS_ALIVE) && !end.isObserverMaster()) {
             packets.send(link, PacketType.KEEPALIVE, LeaderHeartbeats.RECEIVING, null);
         }
@@ -408,6 +413,9 @@ public final class Learner implements ZabRole {
 
     private void pinged(QuorumPacket ping) {
         if (LeaderTimeout.isHeartbeat(ping)) {
+            if (watch.isEchoHeld()) {
+                reportDelay();
+            }
             watch.heard(ping);
         } else {
             echoes.send(ping.zxid());

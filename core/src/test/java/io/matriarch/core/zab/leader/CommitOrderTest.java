@@ -19,7 +19,7 @@ class CommitOrderTest {
     void theLearnerOfTheWriterIsLast(int index) {
         PeerFixture leader = PeerFixture.withHistory(3, 3);
         List<ScriptedLearner> followers = leader.leadsWith(1, 2);
-        ScriptedLearner observer = leader.observer(4).synchronizes(1, 1, Zxid.of(1, 2));
+        ScriptedLearner observer = leader.learner(4).ofObservers().synchronizes(1, 1, Zxid.of(1, 2));
         ScriptedLearner origin = index < 2 ? followers.get(index) : observer;
 
         origin.forwards(7, 1, ScriptedClient.create("/a", 0));
