@@ -10,18 +10,21 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.CopyMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches a provisional copy for a looking voter that may not vote (ZAB-21). A failed attempt starts again after a growing delay. */
+/**
+ * Fetches a provisional copy for a looking voter that may not vote (ZAB-21). Each attempt follows a delay, which grows with the failures.
+ * The first delay lets the other voters respond, because they usually have a leader that makes the copy unnecessary.
+ */
 final class CopyFetcher {
-    private static final int FIRST_RETRY_MILLIS = 50;
-    private static final int MAX_RETRY_MILLIS = 30_000;
+    private static final int FIRST_DELAY_MILLIS = 50;
+    private static final int MAX_DELAY_MILLIS = 30_000;
 
     private final ZabContext zab;
 
     private @Nullable Attempt attempt;
-    private int retryMillis = FIRST_RETRY_MILLIS;
+    private int delayMillis = FIRST_DELAY_MILLIS;
 
-    /** The end of the delay after a failed attempt; Long.MAX_VALUE if an attempt may start. */
-    private long retryNanos = Long.MAX_VALUE;
+    /** The end of the delay before the next attempt; Long.MAX_VALUE if none is planned. */
+    private long startNanos = Long.MAX_VALUE;
 
     private static final class Attempt {
         final ServerId source;
@@ -47,14 +50,23 @@ final class CopyFetcher {
         this.zab = zab;
     }
 
-    /** Starts an attempt if the rules name a source. Called at the end of each step in which this server withholds its vote. */
+    /** Plans or starts an attempt if the rules name a source. Called at the end of each step in which this server withholds its vote. */
     void advance() {
-        ServerId source =
-                attempt == null && retryNanos == Long.MAX_VALUE ? zab.guard().copySource() : null;
-        if (source != null) {
+        ServerId source = attempt == null ? zab.guard().copySource() : null;
+        if (source == null) {
+            cancelPlan();
+        } else if (startNanos == Long.MAX_VALUE) {
+            startNanos = zab.now().plusMillis(delayMillis);
+        } else if (zab.now().isAtOrAfter(startNanos)) {
+            cancelPlan();
             attempt = new Attempt(source, zab.now());
             zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(attempt.id, true)));
         }
+    }
+
+    /** Cancels an attempt that has not started. */
+    void cancelPlan() {
+        startNanos = Long.MAX_VALUE;
     }
 
     void received(ServerId from, CopyMessage response) {
@@ -101,18 +113,14 @@ final class CopyFetcher {
     }
 
     void timePassed(Now now) {
-        if (!now.isAtOrAfter(deadlineNanos())) {
-            return;
-        } else if (attempt == null) {
-            retryNanos = Long.MAX_VALUE;
-        } else {
+        if (attempt != null && now.isAtOrAfter(deadlineNanos())) {
             fail(attempt, "no progress for " + now.millisSince(attempt.progressNanos) + " ms");
         }
     }
 
     long deadlineNanos() {
         if (attempt == null) {
-            return retryNanos;
+            return startNanos;
         }
         return attempt.needsSource() ? attempt.progressNanos + zab.limits().initMillis() * 1_000_000L : Long.MAX_VALUE;
     }
@@ -120,8 +128,7 @@ final class CopyFetcher {
     private void fail(Attempt failed, String reason) {
         log("cannot copy the data of server " + failed.source + ": " + reason);
         abandon();
-        retryNanos = zab.now().plusMillis(retryMillis);
-        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+        delayMillis = Math.min(2 * delayMillis, MAX_DELAY_MILLIS);
     }
 
     /** Removes and returns the copy once it can be installed; null until then. */
@@ -132,7 +139,7 @@ final class CopyFetcher {
             return null;
         }
         attempt = null;
-        retryMillis = FIRST_RETRY_MILLIS;
+        delayMillis = FIRST_DELAY_MILLIS;
         return incoming;
     }
 
@@ -142,6 +149,7 @@ final class CopyFetcher {
             attempt.incoming.abandon();
         }
         attempt = null;
+        cancelPlan();
     }
 
     private void log(String text) {

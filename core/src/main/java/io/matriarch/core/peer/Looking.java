@@ -200,6 +200,8 @@ final class Looking implements Role {
         }
         if (decision == null && voting.ownVote.equals(Vote.OF_EMPTY_VOTER)) {
             advanceCopy();
+        } else {
+            copy.cancelPlan();
         }
         return next;
     }
@@ -310,6 +312,7 @@ final class Looking implements Role {
         earlyConnection.end(reason);
         earlyLearners.close(reason);
         election.stop();
+        copy.cancelPlan();
         stage = new Preparing();
     }
 

@@ -37,10 +37,11 @@ class ProvisionalCopyTest {
     /** The number of each server's effects that were delivered to the other servers. */
     private final Map<PeerFixture, Integer> delivered = new HashMap<>();
 
-    /** Delivers the election traffic among the servers, in its encoded form, until none is left. */
+    /** Delivers the election traffic among the servers, in its encoded form, while 100 ms pass. */
     private void exchange(Predicate<RepairMessage> passes, PeerFixture... servers) {
         for (int round = 0; round < 500; round++) {
             for (PeerFixture from : servers) {
+                from.afterMillis(round % 50 == 10 ? 10 : 0);
                 List<Effect> effects = List.copyOf(from.effects());
                 for (Effect effect : effects.subList(delivered.getOrDefault(from, 0), effects.size())) {
                     List.of(servers).forEach(to -> deliver(effect, from, to, passes));
@@ -96,10 +97,9 @@ class ProvisionalCopyTest {
     }
 
     @Test
-    void aLeaderWithoutAQuorumGivesItsUncommittedProposalsToo() {
+    void aLeaderGivesItsUncommittedProposalsToo() {
         ScriptedLearner follower = holder.leadsWith(2).get(0);
         follower.forwards(7, 1, ScriptedClient.create("/a", 0));
-        follower.disconnects();
         exchange(wiped, holder.forget());
 
         assertThat(holder.status().role()).isEqualTo(PeerState.LEADING);
@@ -119,9 +119,7 @@ class ProvisionalCopyTest {
         assertThat(List.of(two, wiped)).noneMatch(ProvisionalCopyTest::votes);
 
         PeerFixture one = new PeerFixture(1, 3);
-        for (int repeat = 0; repeat < 3; repeat++) {
-            exchange(wiped.afterMillis(100), two.afterMillis(100), one.afterMillis(100));
-        }
+        exchange(wiped, two, one);
         assertThat(List.of(one, two)).allMatch(server -> server.effects(Effect.ConnectToLeader.class).stream()
                 .anyMatch(dial -> dial.leader().value() == 3));
     }
@@ -147,6 +145,18 @@ class ProvisionalCopyTest {
             assertThat(server.status().integrity().holdsCopy())
                     .isEqualTo(server.status().lastLogged().equals(LAST));
         }
+    }
+
+    @Test
+    void aVoterThatFindsALeaderAtOnceRequestsNoCopy() {
+        HistoryClaim plain = Claims.to(wiped, ALL, LAST);
+        HistoryClaim giving = new HistoryClaim(
+                ALL.ensemble(), false, LAST, null, plain.presence(), new HistoryClaim.Stored(1, LAST, ALL, true, false));
+        wiped.claims(2, PeerState.LEADING, 2, LAST, giving).afterMillis(10);
+        wiped.claims(1, PeerState.FOLLOWING, 2, LAST, giving).afterMillis(100);
+
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
+        assertThat(wiped.effects(Effect.SendRepair.class)).isEmpty();
     }
 
     @Test
@@ -188,7 +198,7 @@ class ProvisionalCopyTest {
 
     @Test
     void anEarlierReleaseIsNotAsked_andSeesNoWitnessInAWaitingCopy() {
-        hears(wiped, 1, ALL, LAST);
+        hears(wiped, 1, ALL, LAST).afterMillis(100);
         assertThat(wiped.effects(Effect.SendRepair.class)).isEmpty();
 
         restart(wiped);
