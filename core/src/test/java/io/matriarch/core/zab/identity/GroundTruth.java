@@ -1,21 +1,25 @@
 package io.matriarch.core.zab.identity;
 
+import io.matriarch.wire.Zxid;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The properties. They read the logs and what has really happened, and never a verdict, an ID or a stored admission.
+ * The properties. They read the logs and what has really happened, and never a verdict, the value of an ID or a stored admission.
+ * {@link Liveness} checks those that need progress.
  *
  * <ul>
  *   <li>A leader has every acknowledged write of its history. Exceptions: The gap: a voter lost the write with its disk, and neither its
  *       quorum nor a voter that it hears knows of that disk. Such a voter and empty servers can also found a new ensemble. Sessions of a
  *       discarded history without znodes. A write whose only copy was on a lost disk.
- *   <li>No server gives up an acknowledged znode. It stays out and reports the conflict.
+ *   <li>No server gives up an acknowledged znode. It stays out and reports the conflict. Exception: a provisional copy gives way to
+ *       another history.
  *   <li>A synchronized learner has the leader's log.
- *   <li>A majority that provably has every write elects a leader, and members can join it. Exceptions: A replacement disk was taken for a
- *       first one, and the servers know of both. After a crash during a change of ID, a new voter may wait like one that lost its disk.
+ *   <li>A roll that replaces every disk keeps the acknowledged znodes, if each voter meets a holder before the next disk is replaced.
  * </ul>
  *
- * <p>A disk from an old VM snapshot is outside the fault model, and one test shows that it can lose a write.
+ * <p>Each other exception is a {@link Limit}, which ends the run. A disk from an old VM snapshot is outside the fault model, and one test
+ * shows that it can lose a write.
  */
 final class GroundTruth {
     enum Property {
@@ -32,7 +36,11 @@ final class GroundTruth {
         /** A server that is empty or has the leader's history can join. */
         MEMBER_JOINS,
         /** A server that stays out with an acknowledged znode reports the leader as foreign. */
-        CONFLICT_IS_REPORTED
+        CONFLICT_IS_REPORTED,
+        /** A voter that waits has the acknowledged znodes of each connected voter that could give them. */
+        WAITING_VOTER_HAS_DATA,
+        /** Some server has each acknowledged znode throughout a roll. */
+        ROLL_KEEPS_ZNODES
     }
 
     private GroundTruth() {}
@@ -53,69 +61,196 @@ final class GroundTruth {
         if (missing == 0 && !elected.hasEmptyDisk()) {
             return;
         }
+        Limit excuse = limitOfElection(state, elected, quorum, missing);
+        state.require(Property.LEADER_HAS_WRITES, excuse == null, excuse);
+        boolean missesWrite = missing != 0;
         for (int i : ServerSets.members(quorum)) {
             ModelServer voter = state.server(i);
-            if (!knowOfLostDisk(state, quorum, voter)) {
+            // Only the leader can hold back a ZooKeeper server.
+            if (!knowOfLostDisk(state, voter.isZooKeeper() ? 1 << leader : quorum, voter)) {
                 // With added servers, a lost disk can leave a whole quorum empty, which looks like a new ensemble.
                 boolean looksNew = voter.isWiped && state.select(quorum, ModelServer::hasEmptyDisk) == quorum;
                 int excused = looksNew ? missing : missing & voter.forgotten;
+                state.require(
+                        Property.HOLDER_STAYS_OUT,
+                        !voter.wasAdmittedAsLost || looksNew || excused == 0,
+                        Limit.GAP_AFTER_A_LOST_DISK);
                 state.missedInGap |= excused;
                 missing &= ~excused;
             }
         }
         state.require(Property.LEADER_HAS_WRITES, missing == 0);
+        state.require(Property.HOLDER_STAYS_OUT, !(missesWrite && state.isMixed), Limit.GAP_IN_A_MIX);
         state.branch(state.edit(leader));
     }
 
-    private static boolean knowOfLostDisk(ModelState state, int servers, ModelServer subject) {
-        return state.select(servers, server -> (server.knownDisks & subject.lostDiskBits()) != 0) != 0;
+    /** The limit that explains why {@code leader} lacks the {@code missing} writes; null if there is none. */
+    private static @Nullable Limit limitOfElection(ModelState state, ModelServer leader, int quorum, int missing) {
+        if (missing == 0) {
+            return null;
+        } else if (bypassesLastVoters(state, quorum)) {
+            return Limit.QUORUMS_DO_NOT_MEET;
+        }
+        int unexplained = missing;
+        for (int i : ServerSets.members(state.select(quorum, ModelServer::isZooKeeper))) {
+            ModelServer voter = state.server(i);
+            if (voter.history != leader.history && (missing & ~voter.log) == 0) {
+                return Limit.ZOOKEEPER_FOLLOWS_ANY_LEADER;
+            } else if (leader.isZooKeeper() || !voter.hasEmptyDisk()) {
+                unexplained &= ~(voter.forgotten & ~voter.log);
+            }
+        }
+        return unexplained == 0 ? Limit.ZOOKEEPER_VOTES_WITHOUT_ITS_DISK : null;
+    }
+
+    /** Whether a server that returns with its old disk helps to form a quorum that misses a quorum of the last leader. */
+    private static boolean bypassesLastVoters(ModelState state, int quorum) {
+        int unrestricted = state.select(quorum, voter -> voter.wasRemoved && !voter.isUnfilled());
+        return unrestricted != 0
+                && 2 * Integer.bitCount(state.lastVoters & ~quorum) > Integer.bitCount(state.lastVoters);
+    }
+
+    /** Quorums that do not meet can use one epoch twice, and then one zxid for two transactions. */
+    static void choosingEpoch(ModelState state, int quorum, long epoch) {
+        boolean isReused = bypassesLastVoters(state, quorum)
+                && state.select(state.lastVoters, voter -> voter.currentEpoch >= epoch) != 0;
+        state.require(Property.LOGS_MATCH, !isReused, Limit.QUORUMS_DO_NOT_MEET);
+    }
+
+    static boolean knowOfLostDisk(ModelState state, int servers, ModelServer subject) {
+        return state.select(servers, server -> ((server.knownDisks | server.heardDisks) & subject.lostDiskBits()) != 0)
+                != 0;
     }
 
     static void admitted(ModelServer leader, ModelServer learner) {
-        leader.knownDisks |= learner.diskBit() | (learner.knownDisks & learner.lostDiskBits());
+        if (leader.hasStaleRecord) {
+            return;
+        }
+        learner.wasAdmittedAsLost |= learner.heardDisks != 0 && leader.knownDisksOf(learner.index) == 0;
+        leader.knownDisks |= learner.diskBit() | learner.heardDisks | (learner.knownDisks & learner.lostDiskBits());
         if (learner.disk > 0 && (leader.knownDisks & learner.lostDiskBits()) == 0) {
             learner.readmittedDisks |= 1 << learner.disk;
         }
     }
 
+    /** A follower reports the admissions that it knows. */
+    static void reported(ModelServer leader, ModelServer learner) {
+        if (learner.history == leader.history
+                && !learner.hasEmptyDisk()
+                && !learner.isZooKeeper()
+                && !leader.hasStaleRecord) {
+            leader.knownDisks |= learner.knownDisks;
+        }
+    }
+
+    /** A learner, or the receiver of a copy, stores what {@code source} knows. */
+    static void informed(ModelServer server, ModelServer source) {
+        if (!server.hasStaleRecord) {
+            boolean continues = !server.hasEmptyDisk() && server.history == source.history;
+            server.knownDisks = source.knownDisks | (continues ? server.knownDisks : 0);
+            server.servedVoters = source.servedVoters;
+        }
+    }
+
     /** An empty server can learn of its own lost disks from each connected voter. It may forget them when it restarts. */
     static void connected(ModelState state, int servers) {
-        for (int i : ServerSets.members(state.select(servers, ModelServer::hasEmptyDisk))) {
+        for (int i :
+                ServerSets.members(state.select(servers, server -> server.isUnfilled() && !server.isZooKeeper()))) {
             ModelServer empty = state.server(i);
             for (int peer : ServerSets.members(servers & empty.voters)) {
-                int news = state.server(peer).knownDisks & empty.lostDiskBits() & ~empty.knownDisks;
+                int news = state.server(peer).knownDisks & empty.lostDiskBits() & ~empty.heardDisks;
                 if (news != 0) {
-                    state.edit(i).knownDisks |= news;
+                    state.edit(i).heardDisks |= news;
                 }
             }
         }
     }
 
+    /** Whether {@code server} has znodes, and {@code other} has none of them. Each znode of the model is a top-level one. */
+    static boolean isUnrelated(ModelState state, ModelServer server, ModelServer other) {
+        int znodes = server.log & state.userWrites;
+        return znodes != 0 && (znodes & other.log) == 0;
+    }
+
+    /** Checks a learner that refuses a snapshot. */
+    static void refusing(ModelState state, ModelServer learner, ModelServer leader) {
+        boolean hasNothingToLose = (learner.log & state.userWrites & state.acknowledged[learner.history]) == 0;
+        state.require(
+                Property.MEMBER_JOINS,
+                learner.history != leader.history,
+                hasNothingToLose ? Limit.FIRST_ZNODE_WAS_NOT_COMMITTED : null);
+    }
+
+    /** The limit that lets {@code learner} take another history from {@code leader}; null if its data is protected. */
+    static @Nullable Limit limitOfProtection(ModelState state, ModelServer learner, ModelServer leader) {
+        if (!state.isMixed || learner.history == leader.history) {
+            return null;
+        } else if (learner.isZooKeeper()) {
+            return Limit.ZOOKEEPER_FOLLOWS_ANY_LEADER;
+        } else if (leader.announced().ensemble().isKnown()) {
+            boolean isProtected = learner.provenance.ensemble().isKnown() || isUnrelated(state, learner, leader);
+            return isProtected ? null : Limit.MEMBER_CANNOT_COMPARE_IDS;
+        } else if (!learner.isUnshared) {
+            return Limit.MEMBER_CANNOT_COMPARE_IDS;
+        }
+        Zxid vote = leader.index == state.leader ? state.electedAt : leader.last;
+        return vote.equals(learner.last) ? Limit.OTHER_HISTORY_HAS_THE_SAME_ZXID : null;
+    }
+
     /** Checks that {@code server} may replace its log with {@code next}. Sessions and uncommitted proposals are not protected. */
-    static void replacing(ModelState state, ModelServer server, int next) {
-        int dropped = server.log & ~next & state.acknowledged[server.history];
-        int znodes = dropped & state.userWrites;
-        if (znodes != 0) {
-            int holders = state.select(state.all(), other -> (znodes & ~other.log) == 0);
-            state.require(
-                    Integer.bitCount(holders) > 1 ? Property.HOLDER_STAYS_OUT : Property.LAST_HOLDER_KEEPS_WRITES,
-                    false);
+    static void replacing(ModelState state, ModelServer server, ModelServer source, int next, @Nullable Limit excuse) {
+        if (server.isProvisional && !server.isZooKeeper() && server.history != source.history) {
+            giveUp(state, onlyCopies(state, server.index) & ~next);
+        } else {
+            dropping(state, server, server.log & ~next, excuse);
         }
     }
 
-    /** Checks a server that discards an unused history. Its sessions may be lost. */
-    static void discarding(ModelState state, ModelServer server) {
-        replacing(state, server, 0);
-        giveUp(state, server.log & ~state.userWrites);
+    private static void dropping(ModelState state, ModelServer server, int transactions, @Nullable Limit excuse) {
+        int dropped = transactions & state.acknowledged[server.history];
+        int znodes = dropped & state.userWrites;
+        if (excuse == null ? znodes != 0 : dropped != 0) {
+            int holders = state.select(state.all(), other -> (znodes & ~other.log) == 0);
+            Property property =
+                    Integer.bitCount(holders) > 1 ? Property.HOLDER_STAYS_OUT : Property.LAST_HOLDER_KEEPS_WRITES;
+            state.require(property, false, excuse);
+        }
+    }
+
+    /** Checks a server that discards an unused history, whose sessions may be lost, or a provisional copy. */
+    static void discarding(ModelState state, ModelServer server, int connected) {
+        if (!server.isProvisional) {
+            dropping(state, server, server.log, null);
+            giveUp(state, server.log & ~state.userWrites);
+            return;
+        }
+        int onlyCopies = onlyCopies(state, server.index);
+        if (state.select(connected, other -> other.history != server.history && (other.log & state.userWrites) != 0)
+                == 0) {
+            dropping(state, server, onlyCopies, null);
+        }
+        giveUp(state, onlyCopies);
+    }
+
+    /** Checks the loss of a disk in a roll, which may take only sessions with it. */
+    static void rolling(ModelState state, int index) {
+        int lost = onlyCopies(state, index) & state.acknowledged[state.server(index).history];
+        state.require(Property.ROLL_KEEPS_ZNODES, (lost & state.userWrites) == 0);
+        wiping(state, index);
+        state.awaitingHolder |= 1 << index;
     }
 
     /** No rule can save a write whose only copy is on a lost disk, such as one that the server made alone. */
     static void wiping(ModelState state, int index) {
+        giveUp(state, onlyCopies(state, index));
+    }
+
+    private static int onlyCopies(ModelState state, int index) {
         int onlyCopies = state.server(index).log;
         for (int i : ServerSets.members(ServerSets.without(state.all(), index))) {
             onlyCopies &= ~state.server(i).log;
         }
-        giveUp(state, onlyCopies);
+        return onlyCopies;
     }
 
     private static void giveUp(ModelState state, int lost) {
@@ -127,72 +262,5 @@ final class GroundTruth {
     static boolean isWithinFaultModel(ModelState state) {
         int wiped = state.select(state.all(), server -> server.isWiped);
         return state.select(state.all(), server -> !server.isQuorum(~wiped)) == 0;
-    }
-
-    /** Whether the {@code connected} servers must elect a leader. {@code formerVoters} may have committed writes among themselves. */
-    static boolean mustElect(ModelState state, int connected, int formerVoters) {
-        int filled = state.select(connected, server -> !server.hasEmptyDisk());
-        // That includes the gap, in which the servers must serve.
-        int seemNew = state.select(
-                connected & ~filled, server -> !state.hasLostRecord && !knowOfLostDisk(state, connected, server));
-        if (filled == 0) {
-            return state.select(connected, server -> !server.isQuorum(seemNew)) == 0;
-        }
-        for (int i : ServerSets.members(filled)) {
-            ModelServer member = state.server(i);
-            int witnesses = state.select(filled, other -> other.history == member.history);
-            if (!member.isQuorum(connected) || !agreeOnDisks(state, witnesses)) {
-                continue;
-            } else if (member.isQuorum(witnesses)
-                    || state.select(connected & ~witnesses, other -> !isPrefix(other, member)) == 0) {
-                return true;
-            }
-            int intact = witnesses | seemNew;
-            boolean isEveryoneHere = (member.voters & ~connected) == 0;
-            boolean coversFormer = formerVoters == member.voters
-                    || 2 * Integer.bitCount(witnesses & formerVoters) >= Integer.bitCount(formerVoters);
-            boolean coversCurrent = member.isQuorum(intact) || !member.isQuorum(~witnesses);
-            if (witnesses == filled && (isEveryoneHere || (coversFormer && coversCurrent))) {
-                return true;
-            }
-            // A history without znodes must not block the only one that has some.
-            int used = state.select(filled, server -> (server.log & state.userWrites) != 0);
-            if (isEveryoneHere && used != 0 && (used & ~witnesses) == 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether a former peer has continued the whole history of {@code server} alone, in a later epoch. */
-    private static boolean isPrefix(ModelServer server, ModelServer fork) {
-        return server.history == fork.parent
-                && server.log != 0
-                && (server.log & ~fork.log) == 0
-                && fork.end().isAfter(server.end());
-    }
-
-    /** Whether {@code learner} must be able to join the established leader. */
-    static boolean mustJoin(ModelState state, ModelServer learner) {
-        return learner.log == 0
-                || (learner.history == state.server(state.leader).history
-                        && agreeOnDisks(state, state.serving | (1 << learner.index)));
-    }
-
-    /**
-     * False if a replacement disk was treated as a first one, and the servers know of different disks. They cannot tell whether that was the
-     * gap, so they need not work together even if no write was missed.
-     */
-    private static boolean agreeOnDisks(ModelState state, int servers) {
-        for (int subject = 0; subject < state.size(); subject++) {
-            int known = 0;
-            for (int i : ServerSets.members(servers)) {
-                known |= state.server(i).knownDisksOf(subject);
-            }
-            if (state.server(subject).readmittedDisks != 0 && Integer.bitCount(known) > 1) {
-                return false;
-            }
-        }
-        return true;
     }
 }

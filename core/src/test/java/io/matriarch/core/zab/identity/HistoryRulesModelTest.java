@@ -6,7 +6,10 @@ import static io.matriarch.core.zab.identity.Bounds.Step.CRASH;
 import static io.matriarch.core.zab.identity.Bounds.Step.GROW;
 import static io.matriarch.core.zab.identity.Bounds.Step.RECONFIG;
 import static io.matriarch.core.zab.identity.Bounds.Step.RECOVER;
+import static io.matriarch.core.zab.identity.Bounds.Step.RESIZE;
+import static io.matriarch.core.zab.identity.Bounds.Step.ROLL;
 import static io.matriarch.core.zab.identity.Bounds.Step.STALE_COPY;
+import static io.matriarch.core.zab.identity.Bounds.Step.SWITCH;
 import static io.matriarch.core.zab.identity.Bounds.Step.WIPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,18 +25,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the rules of ZAB-20 and ZAB-21 in every state of a bounded model. {@link GroundTruth} has the properties and their exceptions.
+ * Checks the rules of ZAB-22 in every state of a bounded model. {@link GroundTruth} and {@link Liveness} have the properties, and
+ * {@link Limit} has the situations in which they do not hold.
  *
- * <p>The model calls the real {@link Verdict}, {@link PeerClaim}, {@link HistoryState}, {@link Holding}, Provenance and Admissions. It only
- * mirrors {@link HistoryGuard}, {@link StoredIdentity} and LearnerAdmission, so a change to those needs the same change here. It assumes:
+ * <p>The real rules make every decision. The model adds an abstract Zab, and the order in which a server stores the results. It assumes:
  *
  * <ul>
- *   <li>One leader exists at a time. Connected servers all hear each other, and their claims are current.
- *   <li>All servers run this release and have the same weight. None is an observer, damaged or declared new.
- *   <li>Random identities and content hashes never collide. A copy has a directory identity that its new server never had.
+ *   <li>One leader exists at a time. Connected servers all hear each other, and their claims are current. A server that is looking
+ *       reports its own history, and not a vote that it has adopted.
+ *   <li>All servers have the same weight. None is an observer, damaged or declared new, and no standalone run is guessed.
+ *   <li>Random identities and content hashes never collide. A copied directory has an identity that its new server never had.
  *   <li>A lost disk leaves the configuration files. A dynamic reconfiguration is never left pending.
- *   <li>A static change reaches all files at once, before the added servers start.
- *   <li>A leader merges its first followers' records in one order. No learner refuses a snapshot because of its content.
+ *   <li>A static change reaches all files at once, before the added servers start. The ensemble shrinks only while it serves, has every
+ *       acknowledged znode, and has its log in each quorum of the remaining servers.
+ *   <li>A leader merges its first followers' records in one order. No znode is deleted, and no log is purged.
  * </ul>
  */
 class HistoryRulesModelTest {
@@ -48,12 +53,22 @@ class HistoryRulesModelTest {
                 Bounds.of(3, Start.UPGRADED, 1, 1).with(WIPE),
                 Bounds.of(3, Start.USED, 1, 0).withVoters(2).with(RECONFIG, WIPE),
                 Bounds.of(5, Start.FORMED, 0, 1).with(WIPE),
-                Bounds.of(5, Start.FORMED, 0, 1).withVoters(3).with(GROW));
+                Bounds.of(5, Start.FORMED, 0, 1).withVoters(3).with(GROW),
+                Bounds.of(3, Start.USED, 1, 0).with(ROLL, ROLL, ROLL),
+                Bounds.of(3, Start.USED, 1, 0).with(ROLL, ROLL, CRASH),
+                Bounds.of("MMP", Start.USED, 0, 1).with(WIPE),
+                Bounds.of("MMZ", Start.USED, 1, 1).with(WIPE),
+                Bounds.of("ZMM", Start.USED, 1, 1).with(WIPE),
+                Bounds.of("ZZM", Start.USED, 1, 1).with(ALONE),
+                Bounds.of("ZZZ", Start.USED, 2, 0).with(SWITCH, SWITCH, SWITCH),
+                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE),
+                Bounds.of(3, Start.USED, 0, 0).with(RECONFIG, RECONFIG, WIPE));
     }
 
     static List<Bounds> large() {
         return List.of(
-                Bounds.of(3, Start.EMPTY, 3, 2).with(WIPE, CRASH),
+                Bounds.of(3, Start.EMPTY, 3, 1).with(WIPE, CRASH),
+                Bounds.of(3, Start.EMPTY, 3, 2).with(WIPE),
                 Bounds.of(3, Start.EMPTY, 3, 1).with(WIPE, WIPE),
                 Bounds.of(3, Start.EMPTY, 2, 1).with(ALONE, WIPE),
                 Bounds.of(3, Start.EMPTY, 2, 1).with(ALONE, CRASH),
@@ -74,7 +89,31 @@ class HistoryRulesModelTest {
                 Bounds.of(5, Start.USED, 1, 1).with(RECOVER, WIPE),
                 Bounds.of(5, Start.USED, 1, 0).with(RECONFIG),
                 Bounds.of(5, Start.FORMED, 1, 1).withVoters(3).with(GROW, CRASH),
-                Bounds.of(5, Start.FORMED, 1, 1).withVoters(3).with(GROW, WIPE));
+                Bounds.of(5, Start.FORMED, 1, 1).withVoters(3).with(GROW, WIPE),
+                // Provisional copies
+                Bounds.of(3, Start.USED, 1, 1).with(ROLL, ROLL, ROLL, CRASH),
+                Bounds.of(5, Start.USED, 0, 0).with(ROLL, ROLL, ROLL, ROLL, ROLL),
+                Bounds.of("MMP", Start.USED, 1, 1).with(WIPE, WIPE),
+                Bounds.of("MMMPP", Start.USED, 0, 0).with(WIPE, WIPE),
+                // ZooKeeper
+                Bounds.of("MMZ", Start.EMPTY, 2, 1).with(WIPE),
+                Bounds.of("MZZ", Start.EMPTY, 2, 1).with(WIPE),
+                Bounds.of("ZMM", Start.USED, 2, 1).with(WIPE, CRASH),
+                Bounds.of("MMZ", Start.EMPTY, 2, 1).with(ALONE),
+                Bounds.of("MMZ", Start.USED, 1, 1).with(RECOVER),
+                Bounds.of("MMMZZ", Start.FORMED, 0, 1).with(WIPE),
+                Bounds.of("ZZZ", Start.EMPTY, 1, 1).with(ALONE, SWITCH, SWITCH),
+                Bounds.of("ZZZ", Start.FORMED, 3, 1).with(SWITCH, SWITCH, SWITCH),
+                Bounds.of("MMZ", Start.FORMED, 2, 1).with(SWITCH, CRASH),
+                Bounds.of(3, Start.USED, 2, 1).with(SWITCH, SWITCH, WIPE),
+                // Shrinking and growing
+                Bounds.of(3, Start.USED, 2, 1).with(RESIZE, RESIZE),
+                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE, CRASH),
+                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE, RESIZE, RESIZE),
+                Bounds.of(4, Start.USED, 1, 0).with(RESIZE, RESIZE),
+                Bounds.of(5, Start.USED, 1, 0).with(RESIZE, RESIZE),
+                Bounds.of(3, Start.USED, 1, 0).with(RECONFIG, RECONFIG, RECONFIG, RECONFIG),
+                Bounds.of(3, Start.USED, 1, 1).with(RECONFIG, RECONFIG, WIPE));
     }
 
     @ParameterizedTest
@@ -96,6 +135,41 @@ class HistoryRulesModelTest {
     void plantedDefect_isFound(PlantedRuleDefect defect) {
         assertNoViolation(defect.bounds);
         assertViolates(defect.name(), defect.bounds, defect, defect.violates);
+    }
+
+    /** An exception that no run needs could hide a defect. */
+    @ReleaseTier
+    @ParameterizedTest
+    @EnumSource(Limit.class)
+    void limit_isReached(Limit limit) {
+        ModelSearch search = new ModelSearch(boundsOf(limit), ModelRules.REAL);
+        search.runUntil(limit);
+        assertThat(search.limits()).containsKey(limit);
+        System.out.println(limit + ": " + search.limits().get(limit));
+    }
+
+    private static Bounds boundsOf(Limit limit) {
+        return switch (limit) {
+            case ZOOKEEPER_VOTES_WITHOUT_ITS_DISK, GAP_IN_A_MIX ->
+                Bounds.of("MZZ", Start.EMPTY, 2, 1).with(WIPE);
+            case GAP_AFTER_A_LOST_DISK -> Bounds.of(3, Start.USED, 1, 1).with(RESIZE, RESIZE, WIPE);
+            case ZOOKEEPER_FOLLOWS_ANY_LEADER,
+                    ZOOKEEPER_VOTES_FOR_ANOTHER_HISTORY,
+                    MEMBER_CANNOT_COMPARE_IDS,
+                    OTHER_HISTORY_HAS_THE_SAME_ZXID,
+                    FORK_HAD_NO_ID -> Bounds.of("MMZ", Start.EMPTY, 2, 1).with(ALONE);
+            case FIRST_ZNODE_WAS_NOT_COMMITTED ->
+                Bounds.of("MMZ", Start.FORMED, 2, 1).with(SWITCH);
+            case NEW_VOTER_TAKES_NO_COPY -> Bounds.of(3, Start.EMPTY, 1, 1).with(WIPE);
+            case UNSHARED_HISTORY_IS_NOT_COPIED, COPY_IS_FETCHED_AGAIN ->
+                Bounds.of(3, Start.USED, 1, 0).with(ALONE, WIPE);
+            case COPY_RAISES_THE_FLOOR ->
+                Bounds.of(5, Start.FORMED, 0, 1).withVoters(3).with(GROW, WIPE);
+            case COPY_KEEPS_AN_UNUSED_HISTORY -> Bounds.of(4, Start.USED, 1, 0).with(RESIZE, RESIZE);
+            case QUORUMS_DO_NOT_MEET -> Bounds.of(5, Start.USED, 1, 0).with(RESIZE, RESIZE);
+            case RETURNING_VOTER_WAITS, RETURNING_VOTER_MISSED_TWO_IDS ->
+                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE, RESIZE, RESIZE);
+        };
     }
 
     /** No rule can tell such a disk from that of a member that lags. Only the copy that storage keeps of a truncation has the write. */

@@ -1,18 +1,23 @@
 package io.matriarch.core.zab.identity;
 
-import io.matriarch.core.zab.identity.Holding.Content;
-import io.matriarch.wire.Admissions;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** An exchange of notifications among connected servers, until no verdict changes, and the votes that follow from it. */
 final class ModelElection {
     private static final long INCARNATION = 1;
+
+    /** ZooKeeper always votes, and counts every vote. */
+    private static final Verdict OF_ZOOKEEPER =
+            new Verdict(HistoryState.MEMBER, new Ballot.Free(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     private final ModelRules rules;
     private final ModelState state;
@@ -41,7 +46,7 @@ final class ModelElection {
         for (int i : ServerSets.members(connected)) {
             if (verdicts[i].state() == HistoryState.OBSOLETE) {
                 ModelServer server = state.stop(i);
-                GroundTruth.discarding(state, server);
+                GroundTruth.discarding(state, server, connected);
                 server.state = server.state.to(HistoryState.OBSOLETE);
                 server.startOver();
                 hasChanged = true;
@@ -62,40 +67,64 @@ final class ModelElection {
 
     /** The verdict of {@code index} while {@code supporters} name {@code candidate}, and the other servers name themselves. */
     private Verdict decide(int index, int candidate, int supporters) {
+        return state.server(index).isZooKeeper()
+                ? OF_ZOOKEEPER
+                : rules.verdict(situation(index, candidate, supporters));
+    }
+
+    private Situation situation(int index, int candidate, int supporters) {
         ModelServer self = state.server(index);
         SortedMap<ServerId, PeerClaim> peers = new TreeMap<>();
         for (int i : ServerSets.members(ServerSets.without(connected, index))) {
-            Notification n =
-                    notification(state.server(i), self, state.server(ServerSets.has(supporters, i) ? candidate : i));
-            peers.put(ServerSets.id(i), PeerClaim.of(n, self.id(), self.directory, INCARNATION));
+            ModelServer named = state.server(ServerSets.has(supporters, i) ? candidate : i);
+            peers.put(ServerSets.id(i), rules.heard(claim(state, state.server(i), self, named)));
         }
         boolean isServing = ServerSets.has(state.serving, index);
-        return rules.verdict(new Situation(
-                self.state, self.holding(state.userWrites), isServing, false, ServerSets.membership(self), peers));
+        return new Situation(
+                self.state, self.holding(state.userWrites), isServing, false, ServerSets.membership(self), peers);
     }
 
-    /** Mirrors {@link HistoryGuard#claimFor}. */
-    private Notification notification(ModelServer from, ModelServer to, ModelServer candidate) {
-        Holding own = from.holding(state.userWrites);
-        HistoryClaim.Presence presence = new HistoryClaim.Presence(
-                from.state.isUnjoined() ? INCARNATION : 0,
-                to.state.isUnjoined() ? INCARNATION : 0,
-                from.provenance.admissions().isNew(to.id(), Admissions.UNKNOWN),
-                own.content() == Content.ZNODES,
-                !from.isQuorum(~(1 << to.index)));
-        HistoryClaim.Stored stored = new HistoryClaim.Stored(from.currentEpoch, from.last, from.provenance);
-        HistoryClaim claim =
-                new HistoryClaim(from.provenance.ensemble(), own.isBlank(), from.last, null, presence, stored);
+    /** The notification of {@code from} for {@code candidate}, as {@code to} reads it. */
+    static PeerClaim claim(ModelState state, ModelServer from, ModelServer to, ModelServer candidate) {
         PeerState role = ServerSets.has(state.serving, from.index) ? PeerState.FOLLOWING : PeerState.LOOKING;
-        return new Notification(
+        Zxid zxid = state.isMixed && candidate.index == state.leader ? state.electedAt : candidate.last;
+        Notification notification = new Notification(
                 from.index == state.leader ? PeerState.LEADING : role,
                 candidate.id(),
-                candidate.last,
+                zxid,
                 1,
                 candidate.currentEpoch,
                 2,
                 null,
-                claim);
+                from.isZooKeeper() ? null : historyClaim(from, from.holding(state.userWrites), to));
+        return PeerClaim.of(notification, to.id(), to.directory, INCARNATION);
+    }
+
+    private static HistoryClaim historyClaim(ModelServer from, Holding own, ModelServer to) {
+        long heard = to.state.isUnjoined() ? INCARNATION : 0;
+        HistoryClaim.Presence presence = ClaimRules.presence(
+                from.state,
+                own,
+                INCARNATION,
+                to.id(),
+                heard,
+                ServerSets.membership(from).active());
+        HistoryClaim.Stored stored = ClaimRules.stored(from.state, own);
+        if (from.software == Software.PREVIOUS || to.software == Software.PREVIOUS) {
+            stored = new HistoryClaim.Stored(stored.currentEpoch(), stored.lastLogged(), stored.provenance());
+        }
+        return new HistoryClaim(from.provenance.ensemble(), own.isBlank(), from.last, null, presence, stored);
+    }
+
+    /** The voter whose history {@code index} copies now; null if there is none. */
+    @Nullable
+    ModelServer copySource(int index) {
+        ModelServer server = state.server(index);
+        if (server.software != Software.MATRIARCH || !server.state.isUnjoined() || !server.isVoter()) {
+            return null;
+        }
+        ServerId source = rules.copySource(situation(index, state.leader, state.serving));
+        return source == null ? null : state.server((int) source.value() - 1);
     }
 
     boolean accepts(int server, int candidate) {

@@ -22,6 +22,12 @@ final class ModelState {
     /** The leader and the servers that it has synchronized. */
     int serving;
 
+    /** The last zxid in the vote for the established leader. Only servers without an ID are judged by it. */
+    Zxid electedAt = Zxid.ZERO;
+
+    /** Whether the leader has taken its ID from a learner. */
+    boolean hasAdoptedId;
+
     /** The zxid of each transaction. Different histories can use the same zxid. */
     long[] zxids = {};
 
@@ -37,6 +43,15 @@ final class ModelState {
     /** Ground truth: whether a crash has interrupted a member's change of ID. It loses its record, so every voter counts as admitted. */
     boolean hasLostRecord;
 
+    /** Ground truth: whether a server runs ZooKeeper, or has run it. */
+    boolean isMixed;
+
+    /** Ground truth: the voters of the last established leader. */
+    int lastVoters;
+
+    /** Ground truth: the voters that have lost a disk in a roll, and have not met a holder of the znodes since. */
+    int awaitingHolder;
+
     int createdIds;
 
     /** The remaining steps, with four bits for each {@link Step}. */
@@ -45,6 +60,10 @@ final class ModelState {
     /** The first property that the step to this state has violated. */
     @Nullable
     Property violated;
+
+    /** The limit that the step to this state has reached before any violation. The run ends there. */
+    @Nullable
+    Limit limit;
 
     ModelState(int size, int voters) {
         servers = new ModelServer[size];
@@ -63,6 +82,12 @@ final class ModelState {
         createdIds = source.createdIds;
         budget = source.budget;
         violated = source.violated;
+        limit = source.limit;
+        electedAt = source.electedAt;
+        hasAdoptedId = source.hasAdoptedId;
+        isMixed = source.isMixed;
+        lastVoters = source.lastVoters;
+        awaitingHolder = source.awaitingHolder;
     }
 
     ModelState copy() {
@@ -121,11 +146,13 @@ final class ModelState {
     void depose() {
         leader = NOBODY;
         serving = 0;
+        electedAt = Zxid.ZERO;
+        hasAdoptedId = false;
     }
 
     void createId(ModelServer server) {
         createdIds++;
-        server.provenance = server.provenance.with(new EnsembleId(((long) createdIds << Integer.SIZE) | 1));
+        server.store(server.provenance.with(new EnsembleId(((long) createdIds << Integer.SIZE) | 1)));
     }
 
     void append(ModelServer server, boolean isUserWrite) {
@@ -173,9 +200,19 @@ final class ModelState {
     }
 
     void require(Property property, boolean holds) {
-        if (!holds && violated == null) {
-            violated = property;
+        require(property, holds, null);
+    }
+
+    /** Like {@link #require(Property, boolean)}, but a failure is a known limit if {@code excuse} is not null. */
+    void require(Property property, boolean holds, @Nullable Limit excuse) {
+        if (!holds && !hasEnded()) {
+            violated = excuse == null ? property : null;
+            limit = excuse;
         }
+    }
+
+    boolean hasEnded() {
+        return violated != null || limit != null;
     }
 
     @Override

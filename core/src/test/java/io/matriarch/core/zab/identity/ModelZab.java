@@ -1,12 +1,18 @@
 package io.matriarch.core.zab.identity;
 
 import io.matriarch.core.zab.identity.GroundTruth.Property;
+import io.matriarch.wire.Admissions;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 
-/** Discovery, synchronization and broadcast, with the durable writes of {@code LearnerAdmission} and {@link HistoryGuard} in order. */
+/** Discovery, synchronization and broadcast, with the durable writes in the order of the server. The real rules decide what is written. */
 final class ModelZab {
     /** The last thing that is stored in a synchronization. */
     enum Progress {
@@ -27,76 +33,144 @@ final class ModelZab {
         this.rules = rules;
     }
 
-    /** Mirrors {@link HistoryGuard#idFor}. */
-    private static EnsembleId reportedId(ModelState state, ModelServer learner, ModelServer leader) {
-        Holding own = learner.holding(state.userWrites);
-        return own.isBlank() || own.isPrefixOf(leader.holding(state.userWrites))
-                ? EnsembleId.NONE
-                : learner.provenance.ensemble();
+    /** The first packet of {@code learner}. */
+    private Applicant applicant(ModelState state, ModelServer learner, ModelServer leader) {
+        if (learner.isZooKeeper()) {
+            return new Applicant(learner.id(), EnsembleId.NONE, learner.acceptedEpoch, null, false, false, true);
+        }
+        Holding theirs = ModelElection.claim(state, leader, learner, leader).holding();
+        EnsembleId id = JoinRules.reportedId(learner.state, learner.holding(state.userWrites), theirs);
+        return new Applicant(
+                learner.id(), id, learner.acceptedEpoch, directoryOf(learner), true, learner.state.isUnjoined(), true);
     }
 
-    /** Mirrors {@code LearnerAdmission.screen} and {@link HistoryGuard#accept}. */
+    private long directoryOf(ModelServer server) {
+        return server.isZooKeeper()
+                ? Admissions.UNKNOWN
+                : rules.firstDirectory(server.state, server.provenance.admissions(), server.id(), server.directory);
+    }
+
+    /** Whether the leader accepts the learner, and the learner accepts the leader. */
     boolean passesDiscovery(ModelState state, ModelServer learner, ModelServer leader) {
-        EnsembleId id = leader.provenance.ensemble();
-        return !reportedId(state, learner, leader).conflictsWith(id)
-                && (learner.state.isUnjoined() || !id.isFormerEpoch(learner.acceptedEpoch))
-                && rules.mayFollow(learner.holding(state.userWrites), leader.provenance);
+        if (!leader.isZooKeeper()) {
+            EnsembleId id = leader.provenance.ensemble();
+            Applicant applicant = applicant(state, learner, leader);
+            if (AdmissionRules.isOfOtherEnsemble(id, applicant) || AdmissionRules.isFormerMember(id, applicant)) {
+                return false;
+            }
+        }
+        return learner.isZooKeeper() || rules.mayFollow(learner.holding(state.userWrites), leader.announced());
     }
 
-    void chooseEpoch(ModelState state, int leader, int quorum) {
+    /** Whether the ACKEPOCHs of {@code quorum} complete discovery. One that the leader holds counts when every voter has sent its own. */
+    boolean completesDiscovery(ModelState state, ModelServer leader, int quorum) {
+        int followers = ServerSets.without(quorum, leader.index);
+        int uncounted = state.select(followers, learner -> mustCompare(state, learner, leader));
+        int held = state.select(
+                followers,
+                learner -> !leader.isZooKeeper()
+                        && rules.mustAwaitVoters(
+                                leader.provenance,
+                                leader.isEmpty(),
+                                applicant(state, learner, leader),
+                                learner.hasEmptyDisk()));
+        return leader.isQuorum(quorum & ~uncounted & ~held) || (quorum & ~uncounted) == leader.voters;
+    }
+
+    private boolean mustCompare(ModelState state, ModelServer learner, ModelServer leader) {
+        return !learner.isZooKeeper()
+                && !leader.announced().ensemble().isKnown()
+                && rules.mustCompare(learner.state, learner.last, ModelElection.claim(state, leader, learner, leader));
+    }
+
+    /** Lets the leader take the ID of {@code learner}. */
+    void greet(ModelState state, int index, ModelServer learner) {
+        ModelServer leader = state.edit(index);
+        Applicant applicant = applicant(state, learner, leader);
+        if (!leader.isZooKeeper() && rules.adoptsId(leader.provenance.ensemble(), leader.log == 0, applicant)) {
+            leader.store(leader.provenance.with(applicant.ensemble()));
+            state.hasAdoptedId = true;
+        }
+    }
+
+    /** Greets the followers and chooses the epoch. Returns the followers that need a snapshot. */
+    int discover(ModelState state, int index, int quorum) {
+        int followers = ServerSets.without(quorum, index);
+        for (int i : ServerSets.members(followers)) {
+            greet(state, index, state.server(i));
+        }
+        ModelServer leader = state.edit(index);
+        int bySnapshot = state.select(followers, learner -> needsSnapshot(state, learner, leader));
         long epoch = 0;
         for (int i : ServerSets.members(quorum)) {
             epoch = Math.max(epoch, state.server(i).acceptedEpoch + 1);
         }
+        GroundTruth.choosingEpoch(state, quorum, epoch);
         for (int i : ServerSets.members(quorum)) {
             state.edit(i).acceptedEpoch = epoch;
         }
-        if (state.server(leader).hasEmptyDisk()) {
-            state.createId(state.edit(leader));
+        if (!leader.isZooKeeper() && AdmissionRules.foundsEnsemble(leader.currentEpoch, leader.log == 0)) {
+            state.createId(leader);
         }
-    }
-
-    /** Mirrors {@link HistoryGuard#lead}. Returns the followers that need a snapshot, which the leader has decided before. */
-    int admitQuorum(ModelState state, int index, int quorum) {
-        GroundTruth.elected(state, index, quorum);
-        ModelServer leader = state.edit(index);
-        int bySnapshot = state.select(quorum, learner -> needsSnapshot(state, learner, leader));
-        leader.provenance = leader.provenance.with(rules.completed(leader.provenance.admissions(), votersOf(leader)));
-        for (int i : ServerSets.members(quorum)) {
-            admit(leader, state.edit(i));
-        }
-        for (int i : ServerSets.members(ServerSets.without(quorum, index))) {
-            learnAdmissions(leader, state.server(i));
-        }
-        leader.joined();
         return bySnapshot;
     }
 
+    /** Stores the record with which the leader starts its epoch. */
+    void admitQuorum(ModelState state, int index, int quorum) {
+        GroundTruth.elected(state, index, quorum);
+        ModelServer leader = state.edit(index);
+        Map<ServerId, Long> directories = new TreeMap<>();
+        for (int i : ServerSets.members(quorum)) {
+            directories.put(ServerSets.id(i), directoryOf(state.server(i)));
+            GroundTruth.admitted(leader, state.edit(i));
+        }
+        leader.store(rules.atEpochStart(leader.provenance, votersOf(leader), directories), false);
+        leader.joined();
+        leader.isProvisional &= leader.isZooKeeper();
+        for (int i : ServerSets.members(ServerSets.without(quorum, index))) {
+            admit(leader, state.edit(i));
+        }
+    }
+
     void admit(ModelServer leader, ModelServer learner) {
-        leader.provenance = leader.provenance.with(
-                rules.admit(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
+        leader.store(rules.admit(leader.provenance, learner.id(), directoryOf(learner), learner.announced()));
         GroundTruth.admitted(leader, learner);
+        GroundTruth.reported(leader, learner);
     }
 
-    /** Mirrors the rest of {@link HistoryGuard#admit}. */
-    void learnAdmissions(ModelServer leader, ModelServer learner) {
-        if (!learner.provenance.conflictsWith(leader.provenance)) {
-            leader.provenance = leader.provenance.with(
-                    rules.including(leader.provenance.admissions(), learner.provenance.admissions()));
-        }
-        if (learner.history == leader.history && !learner.hasEmptyDisk()) {
-            leader.knownDisks |= learner.knownDisks;
-        }
-    }
-
-    /** Mirrors {@code LearnerAdmission.compare} and {@code SyncPlanner.planFor}. */
+    /** Chooses between a snapshot and a DIFF. The model's logs are never purged. */
     boolean needsSnapshot(ModelState state, ModelServer learner, ModelServer leader) {
-        return (learner.log != 0 && !reportedId(state, learner, leader).equals(leader.provenance.ensemble()))
-                || leader.provenance.start().isAfter(learner.last)
-                // The log of a recovered server starts after its snapshot.
-                || leader.provenance.ensemble().recoveryEpoch() > learner.last.epoch()
-                || (learner.log == 0
-                        && rules.needsSnapshot(leader.provenance.admissions(), learner.id(), learner.firstDirectory()));
+        // The log of a recovered server starts after its snapshot.
+        if (mustCompare(state, learner, leader)
+                || leader.provenance.ensemble().recoveryEpoch() > learner.last.epoch()) {
+            return true;
+        } else if (leader.isZooKeeper()) {
+            return state.upTo(leader.log, learner.last) == 0;
+        }
+        Applicant applicant = applicant(state, learner, leader);
+        boolean isUnknown =
+                AdmissionRules.isOfUnknownHistory(leader.provenance.ensemble(), state.hasAdoptedId, applicant);
+        Zxid oldest = rules.oldestForDiff(leader.provenance, leader.isEmpty(), leader.last, applicant, isUnknown);
+        return (isUnknown && learner.log != 0) || oldest.isAfter(learner.last);
+    }
+
+    /** Whether the learner refuses the leader's snapshot. It then takes an ID of its own. */
+    boolean refuses(ModelState state, int index, ModelServer leader) {
+        ModelServer server = state.server(index);
+        if (server.isZooKeeper()
+                || !rules.refusesSnapshot(
+                        server.state,
+                        server.holding(state.userWrites),
+                        leader.announced(),
+                        () -> GroundTruth.isUnrelated(state, server, leader))) {
+            return false;
+        }
+        ModelServer learner = state.edit(index);
+        GroundTruth.refusing(state, learner, leader);
+        learner.acceptedEpoch = leader.currentEpoch;
+        learner.store(StartRules.forked(learner.files(), learner.fingerprint()), false);
+        learner.state = learner.state.to(HistoryState.FORKED);
+        return true;
     }
 
     /** Runs the learner's side of a synchronization as far as {@code progress}. */
@@ -106,18 +180,21 @@ final class ModelZab {
         if (progress == Progress.ADMISSION) {
             return;
         }
-        // Mirrors HistoryGuard.join.
-        if (learner.log == 0 && learner.provenance.conflictsWith(leader.provenance)) {
+        Limit excuse = GroundTruth.limitOfProtection(state, learner, leader);
+        if (!learner.isZooKeeper()
+                && JoinRules.forgetsEpoch(learner.state, learner.holding(state.userWrites), leader.announced())) {
             learner.currentEpoch = 0;
         }
-        boolean changesId = !learner.provenance.ensemble().equals(leader.provenance.ensemble());
+        EnsembleId formerId = learner.storedId;
+        Provenance next = provenanceUnder(state, learner, leader);
+        boolean changesId = !learner.isZooKeeper() && !formerId.equals(next.ensemble());
         state.hasLostRecord |= changesId && !learner.hasEmptyDisk() && progress.compareTo(Progress.HISTORY) < 0;
         if (changesId && progress == Progress.RECORD) {
-            // StoredIdentity does not use a record with another ID.
-            learner.provenance = Provenance.unrecorded(learner.provenance.ensemble());
+            learner.store(next);
+            learner.storedId = formerId;
             return;
         }
-        follow(learner, leader);
+        follow(state, learner, leader);
         int common = isSnapshot ? 0 : state.upTo(leader.log, learner.last);
         int kept = state.upTo(learner.log, state.lastOf(common));
         int sent = leader.log & ~common;
@@ -125,8 +202,8 @@ final class ModelZab {
             return;
         }
         int log = kept | (progress == Progress.PART_OF_DIFF ? Integer.lowestOneBit(sent) : sent);
-        GroundTruth.replacing(state, learner, log);
-        state.require(Property.LOGS_MATCH, kept == common);
+        GroundTruth.replacing(state, learner, leader, log, excuse);
+        state.require(Property.LOGS_MATCH, kept == common, excuse);
         learner.log = log;
         learner.last = state.lastOf(log);
         learner.history = leader.history;
@@ -137,32 +214,59 @@ final class ModelZab {
         }
     }
 
-    private void follow(ModelServer learner, ModelServer leader) {
-        if (!learner.provenance.equals(leader.provenance)) {
-            learner.provenance = rules.following(learner.provenance, leader.provenance);
-        }
-        boolean continues = !learner.hasEmptyDisk() && learner.history == leader.history;
-        learner.knownDisks = leader.knownDisks | (continues ? learner.knownDisks : 0);
+    private Provenance provenanceUnder(ModelState state, ModelServer learner, ModelServer leader) {
+        return learner.provenance.equals(leader.announced())
+                ? learner.provenance
+                : rules.provenanceUnder(learner.holding(state.userWrites), leader.announced());
+    }
+
+    private void follow(ModelState state, ModelServer learner, ModelServer leader) {
+        learner.store(provenanceUnder(state, learner, leader));
+        GroundTruth.informed(learner, leader);
         learner.joined();
     }
 
     /** Synchronizes the followers, and commits the leader's log. */
     void establish(ModelState state, int index, int quorum, int bySnapshot) {
+        establish(state, index, quorum, bySnapshot, 0);
+    }
+
+    /** The {@code interrupted} followers acknowledge NEWLEADER, but do not receive UPTODATE. */
+    void establish(ModelState state, int index, int quorum, int bySnapshot, int interrupted) {
         ModelServer leader = state.edit(index);
         leader.currentEpoch = leader.acceptedEpoch;
-        recordVoters(leader);
+        recordVoters(state, leader);
         for (int i : ServerSets.members(ServerSets.without(quorum, index))) {
             synchronize(state, i, leader, ServerSets.has(bySnapshot, i), Progress.CURRENT_EPOCH);
-            state.edit(i).shared();
+            if (!ServerSets.has(interrupted, i)) {
+                state.edit(i).shared();
+            }
         }
         leader.shared();
         state.leader = index;
-        state.serving = quorum;
+        state.electedAt = state.isMixed ? leader.last : Zxid.ZERO;
+        state.serving = quorum & ~interrupted;
         state.commit(leader);
+        upToDate(state);
     }
 
-    void recordVoters(ModelServer leader) {
-        leader.provenance = leader.provenance.with(rules.withVoters(leader.provenance.admissions(), votersOf(leader)));
+    /** Called when a follower is up to date. It may be the last voter that the leader needs to create an ID. */
+    void upToDate(ModelState state) {
+        state.awaitingHolder &= ~state.serving;
+        ModelServer leader = state.edit(state.leader);
+        List<ServerId> identified = Arrays.stream(
+                        ServerSets.members(state.select(state.serving, server -> !server.isZooKeeper())))
+                .mapToObj(ServerSets::id)
+                .toList();
+        if (!leader.isZooKeeper() && rules.createsId(leader.provenance.ensemble(), votersOf(leader), identified)) {
+            state.createId(leader);
+        }
+    }
+
+    void recordVoters(ModelState state, ModelServer leader) {
+        leader.store(rules.recordVoters(leader.provenance, votersOf(leader)));
+        leader.servedVoters = leader.hasStaleRecord ? leader.servedVoters : leader.voters;
+        state.lastVoters = leader.voters;
     }
 
     private static SortedSet<ServerId> votersOf(ModelServer server) {
@@ -175,7 +279,7 @@ final class ModelZab {
         state.append(leader, isUserWrite);
         for (int i : ServerSets.members(ServerSets.without(receivers, state.leader))) {
             ModelServer follower = state.edit(i);
-            follow(follower, leader);
+            follow(state, follower, leader);
             follower.takeLog(leader);
             follower.takeConfiguration(leader);
         }

@@ -1,52 +1,35 @@
 package io.matriarch.core.zab.identity;
 
-import static io.matriarch.core.zab.identity.ServerSets.text;
-
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.zab.identity.Bounds.Step;
 import io.matriarch.core.zab.identity.ModelSearch.Successors;
 import io.matriarch.wire.EnsembleId;
-import io.matriarch.wire.Provenance;
 import io.matriarch.wire.Zxid;
 
-/** Enumerates the steps that come from outside: restarts, lost disks, runs alone, copies, recovery and changes of membership. */
+/** Enumerates the steps that come from outside: restarts, lost disks, runs alone, copies of directories, recovery and other software. */
 final class OperatorSteps {
     /** More epochs than any search uses, as the epoch of a recovery is above all that the lost servers can have used. */
     private static final int RECOVERY_EPOCHS = 16;
 
-    private enum Written {
+    enum Written {
         NOTHING,
         SESSION,
         ZNODE
     }
 
     private final ModelRules rules;
-    private final ModelZab zab;
+    private final Bounds bounds;
     private final Successors out;
 
-    OperatorSteps(ModelRules rules, Successors out) {
+    OperatorSteps(ModelRules rules, Bounds bounds, Successors out) {
         this.rules = rules;
-        this.zab = new ModelZab(rules);
+        this.bounds = bounds;
         this.out = out;
     }
 
     void from(ModelState state) {
-        for (int i : ServerSets.members(state.all())) {
+        for (int i : ServerSets.members(bounds.allows(Step.RESIZE) ? state.server(0).voters : state.all())) {
             onServer(state, i);
-        }
-        if (state.allows(Step.GROW)) {
-            ModelState next = state.spend(Step.GROW);
-            for (int i : ServerSets.members(state.all())) {
-                next.stop(i).voters = state.all();
-            }
-            out.add(next, () -> "the configuration files now list all servers");
-        }
-        if (state.allows(Step.RECONFIG) && state.leader != ModelState.NOBODY) {
-            for (int voters : ServerSets.subsets(state.all())) {
-                for (int receivers : ServerSets.subsets(state.serving)) {
-                    reconfigure(state, voters, receivers);
-                }
-            }
         }
     }
 
@@ -66,13 +49,31 @@ final class OperatorSteps {
                 out.add(next, () -> server.id() + " loses its disk");
             }
         }
-        if (state.allows(Step.ALONE)) {
+        if (state.allows(Step.ROLL) && server.disk == 0 && state.awaitingHolder == 0) {
+            ModelState next = state.spend(Step.ROLL);
+            GroundTruth.rolling(next, index);
+            next.stop(index).wipe();
+            out.add(next, () -> server.id() + " gets a new disk");
+        }
+        if (state.allows(Step.SWITCH)) {
+            ModelState next = state.spend(Step.SWITCH);
+            Software software = server.isZooKeeper() ? Software.MATRIARCH : Software.ZOOKEEPER;
+            next.stop(index).run(software);
+            next.edit(index).restart(rules);
+            next.isMixed = true;
+            out.add(next, () -> server.id() + " restarts with " + software);
+        }
+        if (state.allows(Step.ALONE) && server.isZooKeeper() && server.acceptedEpoch == 0 && server.log == 0) {
+            ModelState next = state.spend(Step.ALONE);
+            writeAlone(next, next.edit(index), Written.ZNODE, 0);
+            out.add(next, () -> server.id() + " runs standalone, and writes a znode in epoch 0");
+        } else if (state.allows(Step.ALONE) && !server.isZooKeeper()) {
             for (Written written : Written.values()) {
                 runAlone(state.spend(Step.ALONE), index, Kind.STANDALONE, written);
                 runAlone(state.spend(Step.ALONE), index, Kind.ONLY_MEMBER, written);
             }
         }
-        if (state.allows(Step.RECOVER) && server.log != 0) {
+        if (state.allows(Step.RECOVER) && server.log != 0 && !server.isZooKeeper()) {
             recover(state.spend(Step.RECOVER), index);
         }
         if (server.acceptedEpoch == 0) {
@@ -83,19 +84,29 @@ final class OperatorSteps {
     }
 
     private void runAlone(ModelState state, int index, Kind kind, Written written) {
+        runAlone(rules, state, index, kind, written);
+        out.add(state, () -> ServerSets.id(index) + " runs as " + kind + ", writes " + written + ", and returns");
+    }
+
+    /** Runs one epoch without other members, and restarts the server with them. */
+    static void runAlone(ModelRules rules, ModelState state, int index, Kind kind, Written written) {
         ModelServer server = state.stop(index);
-        if (kind == Kind.ONLY_MEMBER && server.hasEmptyDisk()) {
+        if (kind == Kind.ONLY_MEMBER && AdmissionRules.foundsEnsemble(server.currentEpoch, server.log == 0)) {
             state.createId(server);
         }
-        int parent = server.isMarked() ? server.parent : server.history;
+        int parent = server.isUnshared ? server.parent : server.history;
         server.startAlone(kind);
         if (written != Written.NOTHING) {
-            state.append(server, written == Written.ZNODE);
-            startHistory(state, server);
-            server.parent = parent;
+            writeAlone(state, server, written, parent);
         }
         server.restart(rules);
-        out.add(state, () -> server.id() + " runs as " + kind + ", writes " + written + ", and returns");
+    }
+
+    private static void writeAlone(ModelState state, ModelServer server, Written written, int parent) {
+        state.append(server, written == Written.ZNODE);
+        startHistory(state, server);
+        server.parent = parent;
+        server.isUnshared = true;
     }
 
     private void recover(ModelState state, int index) {
@@ -103,7 +114,7 @@ final class OperatorSteps {
         long epoch = (long) RECOVERY_EPOCHS * state.acknowledged.length;
         server.acceptedEpoch = epoch;
         server.currentEpoch = epoch;
-        server.provenance = Provenance.unrecorded(EnsembleId.ofRecovery(epoch, 0));
+        server.storedId = EnsembleId.ofRecovery(epoch, 0);
         state.append(server, Zxid.ofRestored(epoch), true);
         startHistory(state, server);
         server.restart(rules);
@@ -114,6 +125,8 @@ final class OperatorSteps {
         state.branch(server);
         state.commit(server);
         server.knownDisks = 0;
+        server.servedVoters = 0;
+        server.isProvisional = false;
     }
 
     private void copy(ModelState state, ModelServer source, int index) {
@@ -123,28 +136,9 @@ final class OperatorSteps {
             ModelServer target = next.stop(index);
             target.takeFiles(source);
             target.directory++;
+            target.hasStaleRecord = target.isZooKeeper() && (source.hasStaleRecord || !source.isZooKeeper());
             target.restart(rules);
             out.add(next, () -> target.id() + " starts with a copy of " + source.id());
-        }
-    }
-
-    /** The {@code receivers}, a quorum of both configurations, log and commit the change. The other servers keep the old one. */
-    private void reconfigure(ModelState state, int voters, int receivers) {
-        ModelServer before = state.server(state.leader);
-        if (voters == before.voters
-                || Integer.bitCount(voters) < 2
-                || !ServerSets.has(voters & receivers, state.leader)
-                || !before.isQuorum(receivers)) {
-            return;
-        }
-        ModelState next = state.spend(Step.RECONFIG);
-        ModelServer leader = next.edit(state.leader);
-        leader.voters = voters;
-        leader.configVersion++;
-        if (leader.isQuorum(receivers) && GroundTruth.isWithinFaultModel(next)) {
-            zab.recordVoters(leader);
-            zab.write(next, receivers, false);
-            out.add(next, () -> text(receivers) + " commit the voters " + text(voters));
         }
     }
 }

@@ -22,7 +22,8 @@ final class StateKeys {
         length = 0;
         put(state.budget);
         put(state.createdIds);
-        put(state.hasLostRecord ? 1 : 0);
+        put((state.hasLostRecord ? 1 : 0) | (state.isMixed ? 2 : 0) | (state.hasAdoptedId ? 4 : 0));
+        putHalves(state.electedAt.value());
         put(state.missedInGap);
         put(state.userWrites);
         put(state.zxids.length);
@@ -61,7 +62,12 @@ final class StateKeys {
         Admissions admissions = server.provenance.admissions();
         long directory = admissions.directories().getOrDefault(ServerSets.id(other), -1L) + 1;
         int isRecorded = admissions.voters().contains(ServerSets.id(other)) ? 2 : 0;
-        return 64 * directory + 4L * server.knownDisksOf(other) + isRecorded + ((server.voters >> other) & 1);
+        int hasServed = ServerSets.has(server.servedVoters, other) ? 4 : 0;
+        return 128 * directory
+                + 8L * server.knownDisksOf(other)
+                + hasServed
+                + isRecorded
+                + ((server.voters >> other) & 1);
     }
 
     private void putServer(ModelState state, ModelServer server) {
@@ -70,7 +76,14 @@ final class StateKeys {
                 | (ServerSets.has(state.serving, server.index) ? 2 : 0)
                 | (server.isWiped ? 4 : 0)
                 | (provenance.admissions().isComplete() ? 8 : 0));
-        put(server.state.ordinal());
+        put((server.hasCopyMark ? 1 : 0)
+                | (server.isProvisional ? 2 : 0)
+                | (server.isUnshared ? 4 : 0)
+                | (server.wasRemoved ? 8 : 0)
+                | (server.hasStaleRecord ? 16 : 0)
+                | (ServerSets.has(state.lastVoters, server.index) ? 32 : 0)
+                | (ServerSets.has(state.awaitingHolder, server.index) ? 64 : 0));
+        put((server.wasAdmittedAsLost ? 32 : 0) + 8L * server.software.ordinal() + server.state.ordinal());
         put(server.directory);
         put(server.acceptedEpoch);
         put(server.currentEpoch);
@@ -79,6 +92,7 @@ final class StateKeys {
         put(server.history);
         put(server.parent);
         put(server.disk);
+        put(server.heardDisks >> (4 * server.index));
         put(server.readmittedDisks);
         put(server.forgotten);
         putHalves(provenance.ensemble().value());
