@@ -38,7 +38,8 @@ final class CopyRules {
                     && claim.givesCopies()
                     && (own.isBlank() || !claim.isSettled())
                     && improves(own, claim.holding())
-                    && claim.holding().end().isAfter(newest)) {
+                    && claim.holding().end().isAfter(newest)
+                    && !situation.anyVoter(other -> other.holding().supersedes(claim.holding()))) {
                 source = voter;
                 newest = claim.holding().end();
             }

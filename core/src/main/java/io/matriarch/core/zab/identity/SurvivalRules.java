@@ -1,7 +1,6 @@
 package io.matriarch.core.zab.identity;
 
 import io.matriarch.core.quorum.QuorumVerifier;
-import io.matriarch.core.zab.identity.Holding.Content;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.util.function.Predicate;
@@ -106,10 +105,7 @@ final class SurvivalRules {
      * for example. A copy must never keep a server out where an empty one would join.
      */
     boolean isCopySuperseded() {
-        return own.isCopy()
-                && situation.anyVoter(voter -> voter.holding().content() == Content.ZNODES
-                        && (own.conflictsWith(voter.holding())
-                                || (voter.holding().hasId() && !own.hasId())));
+        return own.isCopy() && situation.anyVoter(voter -> voter.holding().supersedes(own));
     }
 
     // --- the exception: servers without an ID, such as ZooKeeper's, show only an epoch and a zxid ---

@@ -59,10 +59,7 @@ final class CopySteps {
         ModelState settled = copied.copy();
         ModelElection next = new ModelElection(rules, settled, connected);
         ModelServer again = settled.server(index).log == 0 ? next.copySource(index) : null;
-        copied.require(
-                Property.WAITING_VOTER_HAS_DATA,
-                again == null || again.index != source.index,
-                Limit.COPY_IS_FETCHED_AGAIN);
+        copied.require(Property.WAITING_VOTER_HAS_DATA, again == null || again.index != source.index);
         out.add(copied, step);
         if (before.allows(Step.CRASH)) {
             for (Progress progress : Progress.values()) {

@@ -161,7 +161,7 @@ class HistoryRulesModelTest {
             case FIRST_ZNODE_WAS_NOT_COMMITTED ->
                 Bounds.of("MMZ", Start.FORMED, 2, 1).with(SWITCH);
             case NEW_VOTER_TAKES_NO_COPY -> Bounds.of(3, Start.EMPTY, 1, 1).with(WIPE);
-            case UNSHARED_HISTORY_IS_NOT_COPIED, COPY_IS_FETCHED_AGAIN ->
+            case UNSHARED_HISTORY_IS_NOT_COPIED ->
                 Bounds.of(3, Start.USED, 1, 0).with(ALONE, WIPE);
             case COPY_RAISES_THE_FLOOR ->
                 Bounds.of(5, Start.FORMED, 0, 1).withVoters(3).with(GROW, WIPE);

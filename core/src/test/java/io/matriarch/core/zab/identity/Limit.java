@@ -28,8 +28,6 @@ enum Limit {
     COPY_RAISES_THE_FLOOR,
     /** Half of the voters keep a history without znodes, because a voter that would have agreed while it was empty holds a copy. */
     COPY_KEEPS_AN_UNUSED_HISTORY,
-    /** A voter discards a copy as soon as it has it, because another voter has another ID, and then fetches it again. */
-    COPY_IS_FETCHED_AGAIN,
     /** Servers return to the configuration files with their old disks, and form a quorum that misses one of the smaller ensemble. */
     QUORUMS_DO_NOT_MEET,
     /** A server returns empty under its old server ID, and waits for a voter as though it had lost its disk as a member. */
