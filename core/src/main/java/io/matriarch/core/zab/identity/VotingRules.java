@@ -51,7 +51,7 @@ final class VotingRules {
         } else if (canOthersElect() || doWitnessesDiffer()) {
             return new Ballot.Withheld(List.of());
         }
-        HistoryEnd floor = floor();
+        HistoryEnd floor = floor(mayMissWrite);
         boolean hasNewest =
                 situation.own().isCopy() && !floor.isAfter(situation.own().end());
         return floor.isKnown() && !hasNewest ? new Ballot.Restricted(floor) : new Ballot.Free();
@@ -89,22 +89,28 @@ final class VotingRules {
     }
 
     /**
-     * The newest history of a witness or a provisional copy. A server that is being added cannot be elected, so its uncommitted proposals must not count (ADR 7,
-     * rule 3). A later epoch can have commits only if its leader knows a newer configuration, which its notification would carry.
+     * The newest history of a witness or a provisional copy. A server that is being added cannot be elected, so its uncommitted proposals
+     * must not count (ADR 7, rule 3). A later epoch can have commits only if its leader knows a newer configuration, which its notification
+     * would carry.
+     *
+     * @param countsCopies false if the witnesses have every write. The holder of a newer copy may be waiting, and so cannot be elected
      */
-    HistoryEnd floor() {
-        HistoryEnd newest = newestIn(membership.active());
-        HistoryEnd electable = newestIn(membership.ofCommitted());
+    HistoryEnd floor(boolean countsCopies) {
+        HistoryEnd newest = newestIn(membership.active(), countsCopies);
+        HistoryEnd electable = newestIn(membership.ofCommitted(), countsCopies);
         boolean hasAllCommits = !membership.ofCommitted().isQuorum(voter -> !isWitness(voter))
                 && (electable.epoch() == newest.epoch() || hasHeardAll());
         return electable.isKnown() && hasAllCommits ? electable : newest;
     }
 
-    private HistoryEnd newestIn(QuorumVerifier verifier) {
+    private HistoryEnd newestIn(QuorumVerifier verifier, boolean countsCopies) {
         HistoryEnd newest = HistoryEnd.UNKNOWN;
         for (ServerId voter : verifier.voters()) {
             PeerClaim claim = situation.peers().get(voter);
-            if (claim != null && verifier.weight(voter) > 0 && claim.newest().isAfter(newest)) {
+            if (claim != null
+                    && verifier.weight(voter) > 0
+                    && (countsCopies || claim.isWitness())
+                    && claim.newest().isAfter(newest)) {
                 newest = claim.newest();
             }
         }

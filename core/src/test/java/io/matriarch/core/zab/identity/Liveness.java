@@ -54,15 +54,7 @@ final class Liveness {
         if (copies != 0 && !isOneHistory(state, withData) && Integer.bitCount(connected) % 2 == 0 && !state.isMixed) {
             return Limit.COPY_KEEPS_AN_UNUSED_HISTORY;
         }
-        return raisesFloor(state, connected) ? Limit.COPY_RAISES_THE_FLOOR : limitOfMix(state, withData);
-    }
-
-    private static boolean raisesFloor(ModelState state, int connected) {
-        int filled = state.select(connected, server -> !server.isUnfilled());
-        int newest = state.select(
-                connected & ~filled,
-                copy -> state.select(filled, member -> !copy.end().isAfter(member.end())) == 0);
-        return filled != 0 && state.select(newest, copy -> (copy.voters & ~connected) != 0) != 0;
+        return limitOfMix(state, withData);
     }
 
     /** The limit that explains why servers with different histories elect no leader; null if there is none. */
