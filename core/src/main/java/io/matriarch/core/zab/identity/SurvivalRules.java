@@ -87,8 +87,9 @@ final class SurvivalRules {
                                     voter, claim -> !claim.holding().isBlank() && isForeign(voter, claim)));
         }
         // A member that only lags has no znodes either. One foreign disk must not take it away from its ensemble.
-        Predicate<PeerClaim> agrees =
-                claim -> claim.holding().isUnused() || (hasOtherZnodes(claim) && claim.callsUsNew());
+        Predicate<PeerClaim> agrees = claim -> claim.holding().isUnused()
+                || (hasOtherZnodes(claim)
+                        && (claim.callsUsNew() || claim.holding().isCopy()));
         return situation.state() == HistoryState.MEMBER
                 && situation.anyVoter(this::hasOtherZnodes)
                 && (situation.isServing()

@@ -163,7 +163,6 @@ class HistoryRulesModelTest {
             case NEW_VOTER_TAKES_NO_COPY -> Bounds.of(3, Start.EMPTY, 1, 1).with(WIPE);
             case UNSHARED_HISTORY_IS_NOT_COPIED ->
                 Bounds.of(3, Start.USED, 1, 0).with(ALONE, WIPE);
-            case COPY_KEEPS_AN_UNUSED_HISTORY -> Bounds.of(4, Start.USED, 1, 0).with(RESIZE, RESIZE);
             case QUORUMS_DO_NOT_MEET -> Bounds.of(5, Start.USED, 1, 0).with(RESIZE, RESIZE);
             case RETURNING_VOTER_WAITS, RETURNING_VOTER_MISSED_TWO_IDS ->
                 Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE, RESIZE, RESIZE);

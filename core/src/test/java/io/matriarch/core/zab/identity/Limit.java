@@ -24,8 +24,6 @@ enum Limit {
     NEW_VOTER_TAKES_NO_COPY,
     /** A voter waits without data beside a server that wrote alone, because a former peer of that server knew of its lost disk. */
     UNSHARED_HISTORY_IS_NOT_COPIED,
-    /** Half of the voters keep a history without znodes, because a voter that would have agreed while it was empty holds a copy. */
-    COPY_KEEPS_AN_UNUSED_HISTORY,
     /** Servers return to the configuration files with their old disks, and form a quorum that misses one of the smaller ensemble. */
     QUORUMS_DO_NOT_MEET,
     /** A server returns empty under its old server ID, and waits for a voter as though it had lost its disk as a member. */

@@ -20,8 +20,7 @@ final class Liveness {
     /** Checks servers that cannot elect a leader. They have settled, apart from those that are {@code copying}. */
     static void leaderless(ModelState state, int connected, int copying) {
         int withData = state.select(connected, server -> !server.hasEmptyDisk());
-        state.require(
-                Property.MAJORITY_ELECTS, !mustElect(state, connected, 0), limitOfElection(state, connected, withData));
+        state.require(Property.MAJORITY_ELECTS, !mustElect(state, connected, 0), limitOfMix(state, withData));
         int returned = state.select(
                 connected,
                 server -> server.wasRemoved
@@ -47,14 +46,6 @@ final class Liveness {
                 state.awaitingHolder = ServerSets.without(state.awaitingHolder, i);
             }
         }
-    }
-
-    private static @Nullable Limit limitOfElection(ModelState state, int connected, int withData) {
-        int copies = state.select(connected, server -> server.isProvisional);
-        if (copies != 0 && !isOneHistory(state, withData) && Integer.bitCount(connected) % 2 == 0 && !state.isMixed) {
-            return Limit.COPY_KEEPS_AN_UNUSED_HISTORY;
-        }
-        return limitOfMix(state, withData);
     }
 
     /** The limit that explains why servers with different histories elect no leader; null if there is none. */
