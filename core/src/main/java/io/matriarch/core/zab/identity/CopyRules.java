@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class CopyRules {
     private CopyRules() {}
 
-    /** Whether a server gives copies. No voter waits for a history that one server wrote alone, or that has no users' data. */
+    /** Whether a server gives copies. No voter waits for a history that has no users' data. */
     static boolean givesCopies(HistoryState state, Holding own) {
-        return own.hasZnodes() && (state == HistoryState.MEMBER || state.isUnjoined());
+        return own.hasZnodes() && (state == HistoryState.MEMBER || state.isUnjoined() || state.isUnshared());
     }
 
     /**
@@ -39,7 +39,7 @@ final class CopyRules {
                     && (own.isBlank() || !claim.isSettled())
                     && improves(own, claim.holding())
                     && claim.holding().end().isAfter(newest)
-                    && !situation.anyVoter(other -> other.holding().supersedes(claim.holding()))) {
+                    && !situation.anyVoter(other -> other.supersedes(claim.holding()))) {
                 source = voter;
                 newest = claim.holding().end();
             }

@@ -46,11 +46,6 @@ record Holding(Content content, Provenance provenance, HistoryEnd end) {
         return provenance.conflictsWith(other.provenance);
     }
 
-    /** Whether this is a server's own users' data, under an identity that {@code copy} does not have. */
-    boolean supersedes(Holding copy) {
-        return content == Content.ZNODES && (conflictsWith(copy) || (hasId() && !copy.hasId()));
-    }
-
     /** Whether {@code other} was forked from this history, has all of it, and would win an election against it. */
     boolean isPrefixOf(Holding other) {
         return other.provenance.continues(provenance, end.zxid()) && other.end.isAfter(end);

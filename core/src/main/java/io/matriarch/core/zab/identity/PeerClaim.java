@@ -97,6 +97,13 @@ record PeerClaim(
         return isCurrent && holding.isCopy() ? holding.end() : HistoryEnd.UNKNOWN;
     }
 
+    /** Whether the peer has users' data of its own that {@code copy} must give way to. A prefix can catch up only until it serves. */
+    boolean supersedes(Holding copy) {
+        return holding.content() == Content.ZNODES
+                && (holding.conflictsWith(copy) || (holding.hasId() && !copy.hasId()))
+                && (isSettled || !holding.isPrefixOf(copy));
+    }
+
     /** This claim, after this server has become empty. */
     PeerClaim outdated() {
         return new PeerClaim(holding, candidate, vote, isSettled, false, callsUsNew, needsUs, givesCopies);

@@ -106,7 +106,7 @@ final class SurvivalRules {
      * for example. A copy must never keep a server out where an empty one would join.
      */
     boolean isCopySuperseded() {
-        return own.isCopy() && situation.anyVoter(voter -> voter.holding().supersedes(own));
+        return own.isCopy() && situation.anyVoter(voter -> voter.supersedes(own));
     }
 
     // --- the exception: servers without an ID, such as ZooKeeper's, show only an epoch and a zxid ---

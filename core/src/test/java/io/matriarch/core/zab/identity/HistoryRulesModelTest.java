@@ -161,8 +161,6 @@ class HistoryRulesModelTest {
             case FIRST_ZNODE_WAS_NOT_COMMITTED ->
                 Bounds.of("MMZ", Start.FORMED, 2, 1).with(SWITCH);
             case NEW_VOTER_TAKES_NO_COPY -> Bounds.of(3, Start.EMPTY, 1, 1).with(WIPE);
-            case UNSHARED_HISTORY_IS_NOT_COPIED ->
-                Bounds.of(3, Start.USED, 1, 0).with(ALONE, WIPE);
             case QUORUMS_DO_NOT_MEET -> Bounds.of(5, Start.USED, 1, 0).with(RESIZE, RESIZE);
             case RETURNING_VOTER_WAITS, RETURNING_VOTER_MISSED_TWO_IDS ->
                 Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE, RESIZE, RESIZE);

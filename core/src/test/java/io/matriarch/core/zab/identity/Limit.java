@@ -22,8 +22,6 @@ enum Limit {
     FIRST_ZNODE_WAS_NOT_COMMITTED,
     /** A voter that was never admitted takes no copy, although it hears only voters that hold one and withhold their votes. */
     NEW_VOTER_TAKES_NO_COPY,
-    /** A voter waits without data beside a server that wrote alone, because a former peer of that server knew of its lost disk. */
-    UNSHARED_HISTORY_IS_NOT_COPIED,
     /** Servers return to the configuration files with their old disks, and form a quorum that misses one of the smaller ensemble. */
     QUORUMS_DO_NOT_MEET,
     /** A server returns empty under its old server ID, and waits for a voter as though it had lost its disk as a member. */

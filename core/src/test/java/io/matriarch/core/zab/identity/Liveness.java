@@ -39,8 +39,9 @@ final class Liveness {
                     voter.isQuorum(connected) || GroundTruth.knowOfLostDisk(state, connected & voter.voters, voter);
             if (waits && voter.isVoter() && isOneHistory(state, withData)) {
                 int better = state.select(sources, source -> (znodesOf(state, source) & source.log & ~voter.log) != 0);
+                boolean isLost = GroundTruth.knowOfLostDisk(state, connected, voter);
                 state.require(
-                        Property.WAITING_VOTER_HAS_DATA, better == 0, limitOfCopies(state, connected, voter, better));
+                        Property.WAITING_VOTER_HAS_DATA, better == 0, isLost ? null : Limit.NEW_VOTER_TAKES_NO_COPY);
             }
             if (state.select(sources, source -> source.log != 0 && (znodesOf(state, source) & ~source.log) == 0) != 0) {
                 state.awaitingHolder = ServerSets.without(state.awaitingHolder, i);
@@ -58,14 +59,6 @@ final class Liveness {
         int orphans = state.select(
                 servers, fork -> fork.parent != 0 && !fork.provenance.parent().isKnown());
         return orphans != 0 ? Limit.FORK_HAD_NO_ID : null;
-    }
-
-    /** The limit that explains why {@code voter} copies none of {@code sources}; null if there is none. */
-    private static @Nullable Limit limitOfCopies(ModelState state, int connected, ModelServer voter, int sources) {
-        if (state.select(sources, source -> source.isUnshared) == sources) {
-            return Limit.UNSHARED_HISTORY_IS_NOT_COPIED;
-        }
-        return GroundTruth.knowOfLostDisk(state, connected, voter) ? null : Limit.NEW_VOTER_TAKES_NO_COPY;
     }
 
     private static int holdings(ModelState state, int servers) {
