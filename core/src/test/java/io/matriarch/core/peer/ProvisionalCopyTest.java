@@ -151,7 +151,12 @@ class ProvisionalCopyTest {
     void aVoterThatFindsALeaderAtOnceRequestsNoCopy() {
         HistoryClaim plain = Claims.to(wiped, ALL, LAST);
         HistoryClaim giving = new HistoryClaim(
-                ALL.ensemble(), false, LAST, null, plain.presence(), new HistoryClaim.Stored(1, LAST, ALL, true, false));
+                ALL.ensemble(),
+                false,
+                LAST,
+                null,
+                plain.presence(),
+                new HistoryClaim.Stored(1, LAST, ALL, true, false));
         wiped.claims(2, PeerState.LEADING, 2, LAST, giving).afterMillis(10);
         wiped.claims(1, PeerState.FOLLOWING, 2, LAST, giving).afterMillis(100);
 
