@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.zab.identity.Bounds.Start;
 import io.matriarch.core.zab.identity.GroundTruth.Property;
 import io.matriarch.junit.ReleaseTier;
+import io.matriarch.junit.VerifyTier;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HistoryRulesModelTest {
     static List<Bounds> small() {
         return List.of(
-                Bounds.of(3, Start.EMPTY, 2, 1).with(WIPE),
                 Bounds.of(3, Start.EMPTY, 1, 1).with(CRASH),
                 Bounds.of(3, Start.FORMED, 0, 1).with(WIPE, CRASH),
-                Bounds.of(3, Start.USED, 1, 1).with(ALONE),
                 Bounds.of(3, Start.EMPTY, 1, 0).with(ALONE, COPY),
                 Bounds.of(3, Start.USED, 1, 1).with(RECOVER),
                 Bounds.of(3, Start.UPGRADED, 1, 1).with(WIPE),
@@ -55,14 +54,21 @@ class HistoryRulesModelTest {
                 Bounds.of(5, Start.FORMED, 0, 1).with(WIPE),
                 Bounds.of(5, Start.FORMED, 0, 1).withVoters(3).with(GROW),
                 Bounds.of(3, Start.USED, 1, 0).with(ROLL, ROLL, ROLL),
-                Bounds.of(3, Start.USED, 1, 0).with(ROLL, ROLL, CRASH),
                 Bounds.of("MMP", Start.USED, 0, 1).with(WIPE),
+                Bounds.of("ZZZ", Start.USED, 2, 0).with(SWITCH, SWITCH, SWITCH),
+                Bounds.of(3, Start.USED, 0, 0).with(RECONFIG, RECONFIG, WIPE));
+    }
+
+    /** The searches with more than a thousand states, which exceed the allocation budget of the first tier. */
+    static List<Bounds> medium() {
+        return List.of(
+                Bounds.of(3, Start.EMPTY, 2, 1).with(WIPE),
+                Bounds.of(3, Start.USED, 1, 1).with(ALONE),
+                Bounds.of(3, Start.USED, 1, 0).with(ROLL, ROLL, CRASH),
                 Bounds.of("MMZ", Start.USED, 1, 1).with(WIPE),
                 Bounds.of("ZMM", Start.USED, 1, 1).with(WIPE),
                 Bounds.of("ZZM", Start.USED, 1, 1).with(ALONE),
-                Bounds.of("ZZZ", Start.USED, 2, 0).with(SWITCH, SWITCH, SWITCH),
-                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE),
-                Bounds.of(3, Start.USED, 0, 0).with(RECONFIG, RECONFIG, WIPE));
+                Bounds.of(3, Start.USED, 2, 0).with(RESIZE, RESIZE));
     }
 
     static List<Bounds> large() {
@@ -119,6 +125,13 @@ class HistoryRulesModelTest {
     @ParameterizedTest
     @MethodSource("small")
     void smallModels_violateNoProperty(Bounds bounds) {
+        assertNoViolation(bounds);
+    }
+
+    @VerifyTier
+    @ParameterizedTest
+    @MethodSource("medium")
+    void mediumModels_violateNoProperty(Bounds bounds) {
         assertNoViolation(bounds);
     }
 
