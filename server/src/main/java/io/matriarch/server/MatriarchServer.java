@@ -68,7 +68,7 @@ import org.slf4j.LoggerFactory;
 public final class MatriarchServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MatriarchServer.class);
-    private static final int STOP_SECONDS = 10;
+    private static final int STOP_SECONDS = 25;
     /** Generous, so that a busy or briefly suspended machine does not fail the start. */
     private static final int START_SECONDS = 60;
 

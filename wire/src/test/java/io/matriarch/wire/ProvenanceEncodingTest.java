@@ -117,8 +117,8 @@ class ProvenanceEncodingTest {
                 "4d435059 00000000 0000000000000007 01",
                 new CopyMessage.Refusal(7),
                 "4d435059 00000002 0000000000000007",
-                new CopyMessage.Piece(7, header, List.of(Bytes.utf8("a")), List.of(Bytes.utf8("b"))),
-                "4d435059 00000001 0000000000000007 01 0000000000000004 0000000300000001 0000000300000002"
+                new CopyMessage.Piece(7, 0, header, List.of(Bytes.utf8("a")), List.of(Bytes.utf8("b"))),
+                "4d435059 00000001 0000000000000007 00000000 0000000000000004 0000000300000001 0000000300000002"
                         + "0000000000000009" + ENCODED + "00000001 63 00000001 00000001 61 00000001 00000001 62");
         forms.forEach((message, hex) -> {
             check(message, RepairMessage::encode, RepairMessage::decode, hex);

@@ -71,7 +71,7 @@ final class CopyFetcher {
 
     void received(ServerId from, CopyMessage response) {
         Attempt current = attempt;
-        if (current == null || current.id != response.id() || !current.source.equals(from)) {
+        if (current == null || current.id != response.id() || !current.source.equals(from) || !current.needsSource()) {
             return;
         }
         try {

@@ -38,6 +38,7 @@ final class CopySender {
         final FrozenTree view;
         final Deque<LogEntry> records = new ArrayDeque<>();
         boolean isTreeSent;
+        int pieces;
         long requestNanos;
 
         Outgoing(long id, History history) {
@@ -108,7 +109,7 @@ final class CopySender {
             records.add(record);
             bytes += record.length();
         }
-        return new CopyMessage.Piece(copy.id, header, snapshot, records);
+        return new CopyMessage.Piece(copy.id, copy.pieces++, header, snapshot, records);
     }
 
     /** Ends the copies that are no longer requested, or that retain a replaced tree or too many old versions. Called after each step. */
@@ -124,6 +125,11 @@ final class CopySender {
                 end(to);
             }
         }
+    }
+
+    /** Whether a copy is in progress. */
+    boolean isSending() {
+        return !copies.isEmpty();
     }
 
     /** Ends the copy for {@code to}, if there is one. */

@@ -34,6 +34,9 @@ final class IntegrityChecks {
     /** The votes of looking ZooKeeper servers, while this server is empty. */
     private final Map<ServerId, Notification> unrepeatedVotes = new TreeMap<>();
 
+    /** The last voter that reported users' data while this server had not joined a leader, and how far it reached; null once it serves. */
+    private @Nullable String reportedData;
+
     IntegrityChecks(ZabContext zab, Election election, Snapshots snapshots) {
         this.zab = zab;
         this.guard = zab.guard();
@@ -56,6 +59,16 @@ final class IntegrityChecks {
 
     void stepped(boolean isServing) {
         guard.stepped(isServing);
+        if (isServing && reportedData != null) {
+            if (zab.history().tree().isBare() && !zab.history().tree().hasEverHadZnodes()) {
+                zab.out()
+                        .trace(new TraceEvent.Warning(
+                                TraceEvent.Topic.STORAGE,
+                                "the ensemble serves an empty database, although " + reportedData
+                                        + ". If that disk is gone, the data is lost; restore a backup"));
+            }
+            reportedData = null;
+        }
     }
 
     EnsembleId ensemble() {
@@ -71,6 +84,15 @@ final class IntegrityChecks {
     void heard(ServerId from, Notification n) {
         guard.heard(from, n);
         repair.heard(from, n);
+        HistoryClaim claim = n.claim();
+        if (guard.isUnjoined()
+                && zab.verifier().isVoter(from)
+                && claim != null
+                && claim.presence() != null
+                && claim.presence().hasZnodes()
+                && claim.stored() != null) {
+            reportedData = "server " + from + " had znodes up to " + claim.stored().lastLogged();
+        }
         unrepeatedVotes.remove(from);
         if (n.claim() == null
                 && n.state() == PeerState.LOOKING

@@ -72,6 +72,9 @@ public final class Peer {
     /** Whether a stop was requested and the server is transferring leadership first. */
     private boolean isStopping;
 
+    /** Non-null from a request to stop until the server starts to act on it. */
+    private @Nullable StopDelay stopDelay;
+
     /**
      * Creates a peer, which starts looking for a leader in its first step.
      *
@@ -161,6 +164,9 @@ public final class Peer {
                 out.emit(new Effect.Halt(hopeless, false, true));
             }
         }
+        if (!isHalted && stopDelay != null && stopDelay.isOver(roles.role().zabRole())) {
+            transferAndStop();
+        }
         if (!isHalted) {
             preparation.prepareFor(roles.role().zabRole());
             restoration.advance(roles.role().zabRole());
@@ -194,6 +200,9 @@ public final class Peer {
             roleDeadline = Math.min(roleDeadline, integrity.repair().deadlineNanos());
         }
         roleDeadline = Math.min(roleDeadline, integrity.dispute().driftDeadlineNanos());
+        if (stopDelay != null) {
+            roleDeadline = Math.min(roleDeadline, stopDelay.deadlineNanos());
+        }
         long ownDeadline =
                 Math.min(Math.min(oracle.deadlineNanos(), preparation.deadlineNanos()), restoration.deadlineNanos());
         return Math.min(Math.min(roleDeadline, clientService.deadlineNanos()), ownDeadline);
@@ -318,6 +327,16 @@ public final class Peer {
             throw new IllegalStateException(
                     "committed " + history.lastCommitted() + ", but the log ends at " + history.lastLogged());
         }
+    }
+
+    private void transferAndStop() {
+        stopDelay = null;
+        isStopping = true;
+        roles.role().zabRole().transfer(null, true, (isDone, text) -> {
+            if (!isDone) {
+                stop();
+            }
+        });
     }
 
     private void stop() {
@@ -556,16 +575,11 @@ public final class Peer {
 
         @Override
         public void on(Event.StopRequested event) {
-            if (isStopping) {
+            if (isStopping || stopDelay != null) {
                 stop();
-                return;
+            } else {
+                stopDelay = new StopDelay(zab, copies);
             }
-            isStopping = true;
-            role().zabRole().transfer(null, true, (isDone, text) -> {
-                if (!isDone) {
-                    stop();
-                }
-            });
         }
     }
 }

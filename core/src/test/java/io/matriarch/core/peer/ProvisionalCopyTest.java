@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Provenance;
@@ -162,6 +163,56 @@ class ProvisionalCopyTest {
 
         assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
         assertThat(wiped.effects(Effect.SendRepair.class)).isEmpty();
+    }
+
+    private static boolean hasStopped(PeerFixture server) {
+        return !server.effects(Effect.Halt.class).isEmpty();
+    }
+
+    @Test
+    void theLastHolderStopsOnlyWhenTheCopyIsInstalled() {
+        holder.with(ReplicationConfig.DEFAULT.withPieceBytes(1));
+        wiped.holdStorage();
+        exchange(wiped, holder);
+        assertThat(hasStopped(holder.step(new Event.StopRequested()))).isFalse();
+
+        exchange(wiped.stored(), holder);
+        assertThat(hasStopped(holder)).isTrue();
+        assertThat(wiped.crashAndRestart().status().lastLogged()).isEqualTo(LAST);
+    }
+
+    @Test
+    void aStopWaitsOneSecondForAVoterThatCopiesNothing_andNotAtAllIfAnotherHasData() {
+        exchange(message -> false, wiped, holder);
+        assertThat(hasStopped(holder.step(new Event.StopRequested()).afterMillis(999)))
+                .isFalse();
+        assertThat(hasStopped(holder.afterMillis(1))).isTrue();
+
+        restart(holder);
+        restart(wiped);
+        exchange(message -> false, wiped, holder);
+        hears(holder, 2, ALL, LAST).step(new Event.StopRequested());
+        assertThat(hasStopped(holder)).isTrue();
+    }
+
+    @Test
+    void aMissingPieceEndsTheAttempt() {
+        holder.with(ReplicationConfig.DEFAULT.withPieceBytes(1));
+        exchange(message -> !(message instanceof CopyMessage.Piece piece && piece.index() == 2), wiped, holder);
+
+        assertThat(wiped.status().lastLogged()).isEqualTo(Zxid.ZERO);
+        assertThat(wiped.traced(TraceEvent.Notice.class))
+                .anyMatch(notice -> notice.text().contains("piece 2 is missing"));
+    }
+
+    @Test
+    void aServerThatKnewOfDataWarnsWhenItServesAnEmptyDatabase() {
+        hears(wiped, 1, ALL, LAST).step(new Event.ElectionLinkDown(new ServerId(1)));
+        wiped.says(2, PeerState.LEADING, 2, Zxid.ZERO, 1).says(1, PeerState.FOLLOWING, 2, Zxid.ZERO, 1);
+        wiped.dialed().accepts().leaderInfo(1).diff(Zxid.ZERO).newLeader(1).upToDate();
+
+        assertThat(wiped.traced(TraceEvent.Warning.class))
+                .anyMatch(warning -> warning.text().contains("server 1 had znodes up to " + LAST));
     }
 
     @Test

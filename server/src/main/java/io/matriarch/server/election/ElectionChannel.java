@@ -3,6 +3,7 @@ package io.matriarch.server.election;
 import io.matriarch.server.link.ReceiveBuffer;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.election.CopyMessage;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.RepairMessage;
 import io.netty.buffer.ByteBuf;
@@ -36,7 +37,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
     /** Only a response to a request of this server may be longer than a notification. */
     private int maxFrameBytes = Notification.MAX_BYTES;
 
-    private boolean isWritingResponse;
+    private int queuedResponses;
 
     ElectionChannel(long id, ElectionPort port) {
         this.id = id;
@@ -54,15 +55,16 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** Sends a repair message. A response is dropped while the previous one is still queued, which bounds the memory for a peer. */
+    /** Sends a repair message. A response is dropped while too many earlier ones are queued, which bounds the memory for a peer. */
     void send(RepairMessage message) {
-        boolean isResponse = message.isResponse();
-        if (channel == null || (isResponse && isWritingResponse)) {
+        int responses = message.isResponse() ? 1 : 0;
+        int limit = message instanceof CopyMessage ? CopyMessage.WINDOW : 1;
+        if (channel == null || (message.isResponse() && queuedResponses >= limit)) {
             return;
         }
-        maxFrameBytes = isResponse ? maxFrameBytes : RepairMessage.MAX_BYTES;
-        isWritingResponse |= isResponse;
-        channel.writeAndFlush(frame(channel, message.encode())).addListener(done -> isWritingResponse &= !isResponse);
+        maxFrameBytes = message.isResponse() ? maxFrameBytes : RepairMessage.MAX_BYTES;
+        queuedResponses += responses;
+        channel.writeAndFlush(frame(channel, message.encode())).addListener(done -> queuedResponses -= responses);
     }
 
     private static ByteBuf frame(Channel channel, Bytes body) {

@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * "MCPY" int | kind int | id long, and then:
  * 0 request: first boolean
- * 1 piece:   first boolean | if first: header | count int | count buffers of the snapshot | count int | count transactions
+ * 1 piece:   index int | if 0: header | count int | count buffers of the snapshot | count int | count transactions
  * 2 refusal: nothing
  * header:    currentEpoch long | snapshot zxid long | last logged long | tree bytes long | provenance | configuration string
  * </pre>
  */
 public sealed interface CopyMessage extends RepairMessage {
     int MAGIC = 0x4D435059;
+
+    /** The number of requests that may be in flight. A host may drop the responses to more. */
+    int WINDOW = 8;
 
     /** The requester's number for one attempt. */
     long id();
@@ -42,11 +45,12 @@ public sealed interface CopyMessage extends RepairMessage {
     /**
      * The next part of the history.
      *
+     * @param index counts the pieces of one attempt, from 0
      * @param header null except in the first piece
      * @param snapshot the next bytes of the snapshot stream (ZAB-9)
      * @param records the next transactions after the snapshot
      */
-    record Piece(long id, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records) implements CopyMessage {
+    record Piece(long id, int index, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records) implements CopyMessage {
         private static final int KIND = 1;
 
         @Override
@@ -57,13 +61,19 @@ public sealed interface CopyMessage extends RepairMessage {
         @Override
         public Bytes encode() {
             JuteWriter out = start(KIND, id);
-            out.writeBoolean(header != null);
+            out.writeInt(index);
             if (header != null) {
                 header.encode(out);
             }
             RecordList.encode(snapshot, out);
             RecordList.encode(records, out);
             return out.toBytes();
+        }
+
+        private static Piece decode(long id, JuteReader in) {
+            int index = in.readInt();
+            return new Piece(
+                    id, index, index == 0 ? Header.decode(in) : null, RecordList.decode(in), RecordList.decode(in));
         }
     }
 
@@ -129,9 +139,7 @@ public sealed interface CopyMessage extends RepairMessage {
         long id = in.readLong();
         return switch (kind) {
             case Request.KIND -> new Request(id, in.readBoolean());
-            case Piece.KIND ->
-                new Piece(
-                        id, in.readBoolean() ? Header.decode(in) : null, RecordList.decode(in), RecordList.decode(in));
+            case Piece.KIND -> Piece.decode(id, in);
             case Refusal.KIND -> new Refusal(id);
             default -> throw new MalformedException("copy message of unknown kind " + kind);
         };

@@ -261,6 +261,11 @@ public final class HistoryGuard {
         return history.whyUnusable() == null && isVerified() && CopyRules.givesCopies(state, own());
     }
 
+    /** Whether the empty voters can get the data only from this server, as far as the claims show. */
+    public boolean isLastHolder() {
+        return situation().isLastHolder();
+    }
+
     /** Whether a copy with this provenance and end may replace what this server holds. */
     public boolean acceptsCopy(Provenance theirs, HistoryEnd end) {
         return state.isUnjoined() && CopyRules.improves(own(), new Holding(Content.COPY, theirs, end));

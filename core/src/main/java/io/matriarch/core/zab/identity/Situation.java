@@ -27,6 +27,13 @@ record Situation(
         return claim != null && test.test(claim);
     }
 
+    /** Whether this server has users' data, a connected voter is empty, and no connected voter has any data. */
+    boolean isLastHolder() {
+        return own.hasZnodes()
+                && anyVoter(voter -> !voter.hasJoined())
+                && !anyVoter(voter -> !voter.holding().isBlank());
+    }
+
     /** Whether the history of a connected voter, or this server's provisional copy, passes {@code test}. */
     boolean anyHistory(Predicate<Holding> test) {
         return (own.isCopy() && test.test(own)) || anyVoter(voter -> test.test(voter.holding()));

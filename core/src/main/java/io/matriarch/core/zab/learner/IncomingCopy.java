@@ -21,10 +21,12 @@ import io.matriarch.wire.txn.Txn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provisional copy that this server is receiving from another voter (ZAB-21). It requests the next piece when its disk has taken the
- * last one. The history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
+ * A provisional copy that this server is receiving from another voter (ZAB-21). It keeps several requests in flight while its disk
+ * keeps up. The history is unchanged until {@link #install}, which replaces it atomically with one snapshot.
  */
 public final class IncomingCopy {
+    private static final int MAX_UNWRITTEN = 16;
+
     private final ZabContext zab;
     private final History history;
     private final ServerId source;
@@ -37,6 +39,9 @@ public final class IncomingCopy {
 
     /** The pieces of the current snapshot file that storage has not written yet. */
     private int unwritten;
+
+    private int requested = 1;
+    private int received;
 
     /** Throws MalformedException if this server cannot take the history that {@code header} describes. */
     public IncomingCopy(ZabContext zab, ServerId source, long id, CopyMessage.Header header) {
@@ -69,8 +74,8 @@ public final class IncomingCopy {
 
     /** Loads a piece. Throws MalformedException if it does not continue the copy. */
     public void received(CopyMessage.Piece piece) {
-        if (isReceived()) {
-            throw new MalformedException("it sent a piece after the last one");
+        if (piece.index() != received++) {
+            throw new MalformedException("its piece " + (received - 1) + " is missing");
         }
         for (Bytes chunk : piece.snapshot()) {
             decoder.feed(chunk);
@@ -106,11 +111,11 @@ public final class IncomingCopy {
     }
 
     private void advance() {
-        if (unwritten > 0) {
-            return;
-        } else if (!isReceived()) {
+        while (!isReceived() && unwritten < MAX_UNWRITTEN && requested - received < CopyMessage.WINDOW) {
+            requested++;
             zab.out().emit(new Effect.SendRepair(source, new CopyMessage.Request(id, false)));
-        } else if (!incoming.isWritten()) {
+        }
+        if (isReceived() && unwritten == 0 && !incoming.isWritten()) {
             unwritten++;
             incoming.writeNext();
         }
