@@ -100,8 +100,10 @@ public final class AdmissionRules {
      */
     static Provenance admit(Provenance own, ServerId voter, long directory, @Nullable Provenance theirs) {
         Admissions known = own.admissions().admit(voter, directory);
-        boolean isRelated = theirs != null && !theirs.conflictsWith(own);
-        return own.with(isRelated ? known.including(theirs.admissions().directories()) : known);
+        if (theirs == null || theirs.conflictsWith(own)) {
+            return own.with(known);
+        }
+        return own.with(known.including(theirs.admissions().directories()));
     }
 
     /** The record with the committed voters of an established leader, a quorum of which has every write. */
