@@ -91,7 +91,8 @@ final class IntegrityChecks {
                 && claim.presence() != null
                 && claim.presence().hasZnodes()
                 && claim.stored() != null) {
-            reportedData = "server " + from + " had znodes up to " + claim.stored().lastLogged();
+            reportedData =
+                    "server " + from + " had znodes up to " + claim.stored().lastLogged();
         }
         unrepeatedVotes.remove(from);
         if (n.claim() == null

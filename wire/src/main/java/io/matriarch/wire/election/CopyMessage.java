@@ -50,7 +50,8 @@ public sealed interface CopyMessage extends RepairMessage {
      * @param snapshot the next bytes of the snapshot stream (ZAB-9)
      * @param records the next transactions after the snapshot
      */
-    record Piece(long id, int index, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records) implements CopyMessage {
+    record Piece(long id, int index, @Nullable Header header, List<Bytes> snapshot, List<Bytes> records)
+            implements CopyMessage {
         private static final int KIND = 1;
 
         @Override
