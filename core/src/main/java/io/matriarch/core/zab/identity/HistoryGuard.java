@@ -50,7 +50,10 @@ public final class HistoryGuard {
     /** Whether the history is a provisional copy. The stored mark outlasts this until a leader's history is durable. */
     private boolean isCopy;
 
-    /** A random number for each period in which this process has not joined a leader. Peers repeat it, which shows that their claim is current. */
+    /**
+     * A random number for each period in which this process has not joined a leader. Peers repeat it, which shows that their claim is
+     * current.
+     */
     private long incarnation;
 
     public HistoryGuard(

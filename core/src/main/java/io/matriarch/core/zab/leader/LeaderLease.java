@@ -19,7 +19,8 @@ import java.util.function.ToLongFunction;
  * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down.
  *
  * <p>On a slow link, heartbeats can wait for seconds behind the transactions, and a slow disk delays their responses. A leader that
- * still hears from such a follower is not cut off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale read while the news of an election is in transit.
+ * still hears from such a follower is not cut off, so it keeps responding (ZAB-R33). Like a ZooKeeper leader, it may then serve a stale
+ * read while the news of an election is in transit.
  */
 final class LeaderLease {
     private final Membership membership;

@@ -12,7 +12,10 @@ enum UserOutcome {
     UNFINISHED("rollouts that did not finish", "", 1, 0),
     NO_WRITES("no writes at any server", "s", 1.25, 2.5),
     NO_READS("no reads at any server", "s", 1.25, 2.5),
-    /** The leader is the server that led at the start of each step. A server does not count while it is stopped or frozen, or its JVM starts. */
+    /**
+     * The leader is the server that led at the start of each step. A server does not count while it is stopped or frozen, or its JVM
+     * starts.
+     */
     NO_WRITES_AT_LEADER("no writes at the leader", "s", 1.25, 3.5),
     NO_READS_AT_LEADER("no reads at the leader", "s", 1.25, 3.5),
     /** The mean of the other servers. */

@@ -3,7 +3,9 @@ package io.matriarch.compat.parity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the acknowledged writes of a trial. Each creates a child of the root, so that clients can continue after any loss. Thread-safe. */
+/**
+ * Records the acknowledged writes of a trial. Each creates a child of the root, so that clients can continue after any loss. Thread-safe.
+ */
 final class WriteLedger {
     private final List<String> acknowledged = new ArrayList<>();
     private int issued;
