@@ -43,7 +43,7 @@ public final class AdmissionRules {
         return !own.isKnown() && identified.containsAll(voters);
     }
 
-    /** Whether the IDs leave open if the learner's zxids mean the leader's transactions. An ID that the leader has adopted is no proof. */
+    /** Whether the IDs leave open if the learner's zxids mean the leader's transactions. An ID that the leader adopted proves nothing. */
     public static boolean isOfUnknownHistory(EnsembleId own, boolean isAdopted, Applicant learner) {
         return learner.supportsIds() && !learner.ensemble().equals(isAdopted ? EnsembleId.NONE : own);
     }

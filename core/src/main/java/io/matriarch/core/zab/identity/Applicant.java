@@ -6,7 +6,7 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows about a learner from its first packet.
+ * The facts that a leader takes from the first packet of a learner.
  *
  * @param ensemble the ID of the learner's history, if it reported one
  * @param directory the identity of the learner's first directory; null if its software records no admissions

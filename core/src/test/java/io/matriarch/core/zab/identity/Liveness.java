@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A majority that provably has every write elects a leader, and members can join it. So can a server that returns after it was
- *       removed. Exceptions: A replacement disk was taken for a first one, and the servers know of both. After a crash during a change
+ *       removed. Exceptions: A replacement disk was treated as a first one, and the servers know of both. After a crash during a change
  *       of ID, and in a mix with ZooKeeper, a new voter may wait like one that lost its disk.
  *   <li>If connected servers cannot elect a leader, each waiting voter gets the acknowledged znodes of the others. Exceptions: Their
  *       histories differ, or one of the two servers runs other software.
