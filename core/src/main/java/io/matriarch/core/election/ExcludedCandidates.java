@@ -9,7 +9,8 @@ import java.util.TreeMap;
  * The candidates that this server temporarily excludes when it votes, as if they were down.
  *
  * <p>A candidate is excluded (passed over) if it was elected and this server could not join it in time: it is active on its election port,
- * but its quorum port refuses connections or does not respond. A server excludes itself if it was elected and no quorum joined it.
+ * but its quorum port refuses connections or does not respond. The same applies if it votes for a server that is not a voter here. A server
+ * excludes itself if it was elected and no quorum joined it.
  *
  * <p>Safety: no acknowledged write is lost. An acknowledged write is in the logs of a quorum, and any two quorums intersect. A voter never
  * votes for a history older than its own, even while it excludes itself, so a candidate with a quorum of votes has every acknowledged write

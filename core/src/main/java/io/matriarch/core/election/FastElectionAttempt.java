@@ -76,7 +76,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     @Override
     public void received(Now now, ServerId from, Notification n) {
         agreement.discard(from);
-        settle(now, recordNotification(from, n));
+        settle(now, recordNotification(now, from, n));
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     // --- recording notifications ----------------------------------------------------------------------------------
 
-    private RecordedInput recordNotification(ServerId from, Notification n) {
+    private RecordedInput recordNotification(Now now, ServerId from, Notification n) {
         ReceivedVote received = ReceivedVote.of(n);
         if (isNonVoter(from)) {
             return received.isLooking() ? new NonVoterQuery(from) : RecordedInput.FACTS;
@@ -177,7 +177,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             return recordAbstention(from, n.round());
         }
         if (!mayLead(n.leader())) {
-            return RecordedInput.FACTS;
+            return received.isLooking() ? recordVoteForNonVoter(now, from, n.round()) : RecordedInput.FACTS;
         }
         roundVotes.noteUp(from);
         out.trace(new TraceEvent.VoteReceived(from, n.state(), received.vote().inRound(n.round())));
@@ -192,6 +192,19 @@ public final class FastElectionAttempt implements ElectionAttempt {
     /** Votes for non-voters are not counted (ZOOKEEPER-764; ELECTION-2.5). */
     private boolean mayLead(ServerId candidate) {
         return verifier.isVoter(candidate);
+    }
+
+    /**
+     * The sender has another server list, as during a rolling change of zoo.cfg. Its earlier vote is superseded. If it is the candidate, it
+     * will not lead, and would win the next round again.
+     */
+    private RecordedInput recordVoteForNonVoter(Now now, ServerId from, long round) {
+        roundVotes.remove(from);
+        if (!candidate().equals(from) || round < election.round()) {
+            return RecordedInput.FACTS;
+        }
+        election.passedOver().add(now, from);
+        return candidateLost("server " + from + " votes for a server that is not a voter here");
     }
 
     private RecordedInput recordAbstention(ServerId from, long round) {

@@ -88,6 +88,30 @@ class UnreachableLeaderTest {
         assertThat(one.election.passedOver().contains(THIRD)).isTrue();
     }
 
+    /** Server 3 still has the old zoo.cfg, with a server 4 that the others have removed. */
+    @Test
+    void aCandidateThatVotesForANonMemberIsExcludedAtOnce() {
+        ElectionFixture one = new ElectionFixture(1, 3).looking(ONE).looks(3, THREE, 1);
+        one.looks(2, THREE, 1);
+        assertThat(one.decidedFor()).isEqualTo(3);
+
+        one.looks(3, vote(4, 10, 1), 1);
+
+        assertThat(one.decidedFor()).isNull();
+        one.looks(3, THREE, 2).looks(2, TWO, 2);
+        assertThat(one.decidedFor()).isEqualTo(2);
+    }
+
+    @Test
+    void aVoteForANonMemberReplacesTheSendersEarlierVote() {
+        ElectionFixture three = new ElectionFixture(3, 3).looking(THREE).looks(1, THREE, 1);
+        assertThat(three.attempt.isLikelyToLead()).isTrue();
+
+        three.looks(1, vote(4, 10, 1), 1);
+
+        assertThat(three.attempt.isLikelyToLead()).isFalse();
+    }
+
     // --- this server cannot be followed ------------------------------------------------------------------------------
 
     private static ElectionFixture threeWithoutPort() {
