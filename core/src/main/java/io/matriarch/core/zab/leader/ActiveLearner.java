@@ -2,6 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ final class ActiveLearner implements LearnerState {
     @Nullable
     Now slowPacketAt;
 
+    /** The history's applied bytes minus the feed's sent bytes when the feed was last seen empty, or first seen; null before that. */
+    private @Nullable Long feedOffsetBytes;
+
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
 
     ActiveLearner(LearnerLink link, Synchronizing before, Limits limits, Now now) {
@@ -52,6 +56,18 @@ final class ActiveLearner implements LearnerState {
     /** Whether a slow packet was on the connection within the last {@code millis}. */
     boolean hasSlowPacket(Now now, long millis) {
         return slowPacketAt != null && now.millisSince(slowPacketAt.nanos()) < millis;
+    }
+
+    /** Called regularly, as the basis of {@link #unsentBytes}. */
+    void checkFeed(History history) {
+        if (feedOffsetBytes == null || link.feed.queued() == 0) {
+            feedOffsetBytes = history.appliedBytes() - link.feed.sentBytes();
+        }
+    }
+
+    /** Estimates the size of the committed transactions that wait in the feed, however old they are. */
+    long unsentBytes(History history) {
+        return feedOffsetBytes == null ? 0 : history.appliedBytes() - link.feed.sentBytes() - feedOffsetBytes;
     }
 
     /** Restarts the timer for an outstanding acknowledgment. */

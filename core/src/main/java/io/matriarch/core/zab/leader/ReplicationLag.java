@@ -53,8 +53,8 @@ final class ReplicationLag {
     }
 
     /**
-     * A member that is far behind must not serve clients. A backup has none, and needs every transaction. A follower that the quorum needs
-     * stays, unless a snapshot lets the writes resume sooner.
+     * A member is disconnected only if a snapshot lets it catch up sooner. Until then it serves stale reads, as a ZooKeeper server does. A
+     * follower that the quorum needs gets its snapshot without delay. A backup needs every transaction.
      */
     private void check(ActiveLearner learner) {
         LearnerLink link = learner.link;
@@ -62,13 +62,14 @@ final class ReplicationLag {
         Mark missed = oldest(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
         long millis = zab.now().millisSince(missed.nanos);
         learner.isBehind = millis > 0;
+        learner.checkFeed(history);
         if (millis < zab.limits().tickMillis()) {
             return;
         }
-        if (isNeeded(link)
-                ? SyncPlanner.isSnapshotCheaper(history, history.appliedBytes() - missed.appliedBytes)
-                : millis > zab.limits().syncMillis() && !link.isTool()) {
-            links.dropAsSlow(link, "it is " + millis + " ms behind");
+        long lackingBytes = Math.max(learner.unsentBytes(history), history.appliedBytes() - missed.appliedBytes);
+        boolean isDue = isNeeded(link) || (millis > zab.limits().syncMillis() && !link.isTool());
+        if (isDue && SyncPlanner.isSnapshotCheaper(history, lackingBytes)) {
+            links.dropAsSlow(link, "it is " + millis + " ms behind, and lacks more than a snapshot");
         } else {
             zab.report(
                     Overload.LEARNER_BEHIND,

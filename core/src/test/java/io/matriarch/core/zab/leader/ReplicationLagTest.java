@@ -23,22 +23,36 @@ class ReplicationLagTest {
 
     @ParameterizedTest
     @EnumSource
-    void r36_aMemberThatLacksACommitForSyncLimitIsDisconnected_andABackupIsNot(Kind kind) {
+    void r36_aLearnerThatIsBehindIsReported_andStaysWhileNoSnapshotIsShorter(Kind kind) {
         ScriptedLearner slow = leader.join(kind);
-        leader.write(10, 3_000);
+        leader.write(30, 3_000);
         leader.pass(TICK, slow);
         assertThat(leader.count(Overload.LEARNER_BEHIND)).isZero();
 
-        leader.pass(TICK, slow);
-        slow.ack(z(2, 2)); // a follower without any progress meets the timeout of ZAB-10.3 first
-        leader.pass((SYNC_LIMIT - 2) * TICK, slow);
+        for (int tick = 0; tick < 2 * SYNC_LIMIT; tick++) {
+            leader.pass(TICK, slow.ack(z(2, 2 + tick / 4)));
+        }
+
         assertThat(leader.warnings()).singleElement().asString().contains("10.0.0.", "ms behind");
         assertThat(slow.got()).doesNotContain("CLOSED");
+        assertThat(leader.count(Overload.COMMIT_DELAYED)).isZero();
+    }
 
-        leader.pass(TICK, slow);
+    @ParameterizedTest
+    @EnumSource
+    void r36_aMemberThatLacksMoreThanASnapshotIsDisconnected_howeverSlowlyTheLagGrew(Kind kind) {
+        ScriptedLearner slow = leader.join(kind);
+        leader.write(30, 3_000);
+        int written = 0;
+        while (written < 14 && !slow.got().contains("CLOSED")) {
+            leader.write(1, 500_000);
+            written++;
+            leader.pass(3 * TICK, slow.ack(z(2, 1 + written)));
+        }
+
+        assertThat(written).isGreaterThan(8);
         assertThat(slow.got().contains("CLOSED")).isEqualTo(kind != Kind.BACKUP);
         assertThat(leader.count(Overload.LEARNER_DROPPED)).isEqualTo(kind == Kind.BACKUP ? 0 : 1);
-        assertThat(leader.count(Overload.COMMIT_DELAYED)).isZero();
     }
 
     @ParameterizedTest
