@@ -105,6 +105,7 @@ final class Looking implements Role {
 
     private void vote() {
         if (integrity.isObsolete()) {
+            zab.clientService().endReadOnly("this server discards its data");
             copy.abandon();
             integrity.startOver();
             return; // reloaded() starts again

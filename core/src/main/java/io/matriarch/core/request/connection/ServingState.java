@@ -6,13 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks whether a server is serving clients, and the upstream to which it forwards requests. With a quorum it serves all clients; a leader
- * does so only until its lease ends. Without a quorum it may serve read-only clients.
+ * does so only until its lease ends. Without a quorum it may serve read-only clients, and for a short time the reads of held connections.
  */
 public final class ServingState {
     private @Nullable Upstream upstream;
     private boolean isReadOnly;
     private long leaseEndNanos = Long.MAX_VALUE;
     private boolean isEndSeen;
+    /** The time until which held connections may read; null if they may not. */
+    private @Nullable Long heldReadsEndNanos;
 
     /** Returns the upstream for forwarded requests. Valid only while there is a quorum. */
     @SuppressWarnings("NullAway") // predates the check
@@ -43,6 +45,16 @@ public final class ServingState {
     public boolean serves(Now now, ClientConnection link) {
         boolean mayBeReadOnly = link.isReadOnly() || link.isConnecting();
         return (upstream != null && !isLeaseOver(now)) || (isReadOnly && mayBeReadOnly);
+    }
+
+    /** Lets held connections read until {@code untilNanos}, exclusive; null stops that. */
+    public void allowHeldReads(@Nullable Long untilNanos) {
+        heldReadsEndNanos = untilNanos;
+    }
+
+    /** Whether a connection that is not served may still read the local tree. */
+    public boolean allowsHeldReads(Now now) {
+        return heldReadsEndNanos != null && !now.isAtOrAfter(heldReadsEndNanos);
     }
 
     private boolean isLeaseOver(Now now) {

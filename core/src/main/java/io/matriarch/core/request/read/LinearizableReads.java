@@ -39,6 +39,11 @@ public final class LinearizableReads {
         return isEnabled && isLookup(opcode);
     }
 
+    /** Whether a request with this opcode is a read that the local tree alone can answer. */
+    public boolean isPlainRead(int opcode) {
+        return !isEnabled && isLookup(opcode);
+    }
+
     private static boolean isLookup(int opcode) {
         return switch (opcode) {
             case OpCode.EXISTS, OpCode.GET_DATA, OpCode.GET_ACL, OpCode.GET_CHILDREN, OpCode.GET_CHILDREN2 -> true;

@@ -207,6 +207,14 @@ public final class ClientService {
     }
 
     /**
+     * Answers the plain reads and pings of held connections from the current tree, until {@code untilNanos} or {@link #endReadOnly}. The
+     * connections are still closed after a third of their session timeout, so that their clients move.
+     */
+    public void allowHeldReads(long untilNanos) {
+        transitions.allowHeldReads(untilNanos);
+    }
+
+    /**
      * Enters read-only mode because there is no quorum (CLIENT-19). Clients that allow this mode can read the current tree, and their
      * writes are rejected. Connections that are waiting for a quorum continue to wait.
      */
@@ -214,7 +222,7 @@ public final class ClientService {
         transitions.serveReadOnly(now);
     }
 
-    /** Leaves read-only mode. Closes the connections and sessions accepted since {@link #serveReadOnly}. */
+    /** Stops all reads without a quorum, and closes the connections and sessions accepted since {@link #serveReadOnly}. */
     public void endReadOnly(String reason) {
         transitions.endReadOnly(reason);
     }

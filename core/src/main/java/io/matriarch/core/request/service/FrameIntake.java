@@ -52,7 +52,7 @@ final class FrameIntake {
                     link,
                     Cause.LARGE_REQUEST,
                     "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
-        } else if (mayProceed(now, link) && !pipeline.mustWait(link, frame)) {
+        } else if (mayProceed(now, link, frame) && !pipeline.mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (link.isHeldBack() && serving.serves(now, link) && RequestPipeline.isPing(frame)) {
             window.overtake(link.output(), new Reply(Reply.XID_PING, 0, ErrorCode.OK, null));
@@ -65,8 +65,10 @@ final class FrameIntake {
         link.requests().pauseIfFull();
     }
 
-    private boolean mayProceed(Now now, ClientConnection link) {
-        return serving.serves(now, link) && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
+    private boolean mayProceed(Now now, ClientConnection link, Bytes frame) {
+        boolean isServed = serving.serves(now, link)
+                || (serving.allowsHeldReads(now) && RequestPipeline.needsNoLeader(link, frame));
+        return isServed && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
     }
 
     private static boolean mayTake(ClientConnection link) {

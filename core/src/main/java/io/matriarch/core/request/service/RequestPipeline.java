@@ -92,11 +92,19 @@ final class RequestPipeline {
         return frame.length() >= REQUEST_HEADER_BYTES && opcodeOf(frame) == OpCode.PING;
     }
 
+    /** Whether the frame is a ping or a plain read that follows no unanswered request. */
+    static boolean needsNoLeader(ClientConnection link, Bytes frame) {
+        if (!link.isEstablished() || link.requests().hasQueued() || frame.length() < REQUEST_HEADER_BYTES) {
+            return false;
+        }
+        return isPing(frame) || link.linearizableReads().isPlainRead(opcodeOf(frame));
+    }
+
     private static int opcodeOf(Bytes frame) {
         return new JuteReader(frame.slice(OPCODE_AT, frame.length())).readInt();
     }
 
-    /** Processes a request on an established connection. Called only while serving. */
+    /** Processes a request on an established connection. Called only while serving, or if {@link #needsNoLeader}. */
     void take(Now now, ClientConnection link, Bytes frame, long receivedNanos) {
         ClientRequest header;
         try {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Deviation: ZooKeeper closes every client connection when it loses the leader. Matriarch keeps a connection open unless its handshake
  * was forwarded. Incoming requests are held until this server serves again. After a third of the session timeout the connection is closed,
- * so that the client, which gives up after two thirds, has time to move to another server. This is safe for three reasons. No request is
- * answered or forwarded in the meantime. Watch events stay in order as missed transactions are applied. A connection is closed if its
+ * so that the client, which gives up after two thirds, has time to move to another server. This is safe for three reasons. Nothing is
+ * forwarded in the meantime, and only {@link #allowHeldReads} lets a request be answered. Watch events stay in order as missed transactions are applied. A connection is closed if its
  * session turns out to have ended or to have written through another server.
  *
  * <p>A forwarded request without an outcome is in doubt until a different server becomes leader. At that point it is either among the
@@ -141,6 +141,10 @@ final class ServingTransitions {
         }
     }
 
+    void allowHeldReads(long untilNanos) {
+        serving.allowHeldReads(untilNanos);
+    }
+
     void serveReadOnly(Now now) {
         if (serving.hasQuorum()) {
             throw new IllegalStateException("a server that has a quorum cannot enter read-only mode");
@@ -153,6 +157,7 @@ final class ServingTransitions {
     }
 
     void endReadOnly(String reason) {
+        serving.allowHeldReads(null);
         if (!serving.isReadOnly()) {
             return;
         }

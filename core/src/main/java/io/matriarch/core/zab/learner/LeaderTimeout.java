@@ -43,6 +43,7 @@ public final class LeaderTimeout {
     private long deadlineNanos = Long.MAX_VALUE;
 
     private boolean isJudging;
+    private boolean hasExpired;
     private boolean hasLookedAgain;
     private boolean isEchoHeld;
     private long newestZxid;
@@ -89,6 +90,11 @@ public final class LeaderTimeout {
     /** Whether a fast heartbeat has arrived, so that this timeout is running. */
     boolean hasHeard() {
         return heard > 0;
+    }
+
+    /** Whether this timeout has ended the role. */
+    boolean hasExpired() {
+        return hasExpired;
     }
 
     private long boundNanos() {
@@ -150,6 +156,7 @@ public final class LeaderTimeout {
         gate.whenStored(() -> {
             isJudging = false;
             if (heard == heardBefore) {
+                hasExpired = !exit.isDue();
                 exit.because("no heartbeat from the leader for " + clock.now().millisSince(heardNanos) + " ms, " + why);
             }
         });

@@ -32,6 +32,7 @@ import io.matriarch.wire.quorum.SessionTouch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -330,6 +331,11 @@ public final class Learner implements ZabRole {
         long observersNanos = observers == null ? Long.MAX_VALUE : observers.deadlineNanos();
         long leaderNanos = Math.min(silenceNanos(), Math.min(watch.deadlineNanos(), keepAlives.deadlineNanos()));
         return Math.min(leaderNanos, Math.min(untoldNanos, observersNanos));
+    }
+
+    /** If only the heartbeats are missing, returns the time until which a ZooKeeper learner would continue to serve. */
+    public OptionalLong earlyExitUntilNanos() {
+        return isServing() && watch.hasExpired() ? OptionalLong.of(silenceNanos()) : OptionalLong.empty();
     }
 
     private long silenceNanos() {
