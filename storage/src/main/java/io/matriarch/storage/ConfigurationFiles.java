@@ -142,22 +142,34 @@ public final class ConfigurationFiles {
         }
     }
 
-    /** Stores both configurations durably. {@code lastSeen} must be at least as new as {@code committed}. */
+    /**
+     * Stores both configurations durably. {@code lastSeen} must be at least as new as {@code committed}. The log waits meanwhile, so files
+     * share the fsync of their directory where the order allows it.
+     */
     void store(Configuration committed, Configuration lastSeen) throws IOException {
         boolean isPending = lastSeen.version() > committed.version();
         if (isPending) {
-            replace(configFile + DYNAMIC + NEXT, lastSeen.text());
+            put(configFile + DYNAMIC + NEXT, Bytes.utf8(lastSeen.text()), false);
         }
-        if (committed.version() > 0 && committed.version() != writtenVersion) {
+        boolean isNew = committed.version() > 0 && committed.version() != writtenVersion;
+        if (isNew) {
             storeAgreed(committed);
             writtenVersion = committed.version();
         }
-        if (!isPending && files.exists(configFile + DYNAMIC + NEXT)) {
-            files.delete(configFile + DYNAMIC + NEXT);
+        if (isPending || isNew) {
             files.forceDirectory(directory);
+        }
+        Configuration obsolete = isPending ? null : readNext();
+        if (obsolete != null) {
+            files.delete(configFile + DYNAMIC + NEXT);
+            // If the file returns after a crash, it counts only if it is newer than the committed one.
+            if (obsolete.version() > committed.version()) {
+                files.forceDirectory(directory);
+            }
         }
     }
 
+    /** The caller fsyncs the directory. */
     private void storeAgreed(Configuration committed) throws IOException {
         String dynamicFile = configFile + DYNAMIC + Long.toHexString(committed.version());
         Bytes before = files.exists(configFile) ? content(configFile) : Bytes.EMPTY;
@@ -165,14 +177,21 @@ public final class ConfigurationFiles {
                 StaticConfigFile.of(TextFileDecoder.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
         String ownLine = committed.member(self) == null ? lineToJoinWith(zooCfg) : null;
         boolean listensOnAll = listensOnAll(zooCfg);
-        replace(dynamicFile, dynamicText(committed) + (ownLine == null ? "" : "\n" + TO_JOIN + "\n" + ownLine));
+        String members = dynamicText(committed) + (ownLine == null ? "" : "\n" + TO_JOIN + "\n" + ownLine);
+        if (!files.exists(dynamicFile) || !content(dynamicFile).equals(Bytes.utf8(members))) {
+            put(dynamicFile, Bytes.utf8(members), false);
+        }
         if (zooCfg.hasMembers()) {
-            replace(configFile + BACKUP, before, true);
+            put(configFile + BACKUP, before, true);
         }
         Member own = committed.member(self);
         boolean holdsClientPort = own != null && own.client() != null;
-        String after = zooCfg.withDynamicFile(dynamicFile, listensOnAll, holdsClientPort);
-        replace(configFile, Bytes.wrap(StaticConfigFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1)), true);
+        String text = zooCfg.withDynamicFile(dynamicFile, listensOnAll, holdsClientPort);
+        Bytes after = Bytes.wrap(StaticConfigFile.escaped(text).getBytes(StandardCharsets.ISO_8859_1));
+        if (!after.equals(before)) {
+            files.forceDirectory(directory);
+            put(configFile, after, true);
+        }
     }
 
     /** Whether this server's own line, in zoo.cfg or its dynamic file, has a wildcard address. The committed line never has one. */
@@ -270,16 +289,18 @@ public final class ConfigurationFiles {
         }
     }
 
-    private void replace(String path, String text) throws IOException {
-        replace(path, Bytes.utf8(text), false);
+    /** Like {@link #put}, but durable on return. */
+    private void replace(String path, Bytes content, boolean isCopy) throws IOException {
+        put(path, content, isCopy);
+        files.forceDirectory(directory);
     }
 
     /**
-     * Replaces a file atomically.
+     * Replaces a file atomically. The change is durable after the next fsync of the directory.
      *
      * @param isCopy whether the content comes from zoo.cfg, in which case the file gets the permissions of zoo.cfg
      */
-    private void replace(String path, Bytes content, boolean isCopy) throws IOException {
+    private void put(String path, Bytes content, boolean isCopy) throws IOException {
         try (FileSystem.WritableFile tmp = files.openForWriting(path + TMP)) {
             tmp.truncate(0);
             // Set the permissions before writing, because the content may include passwords.
@@ -290,6 +311,5 @@ public final class ConfigurationFiles {
             tmp.force();
         }
         files.rename(path + TMP, path);
-        files.forceDirectory(directory);
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -241,6 +242,50 @@ class ConfigurationFilesTest {
         long lastSeen() {
             long ofAgreed = agreed == null ? 0 : agreed.version();
             return next == null ? ofAgreed : Math.max(ofAgreed, next.version());
+        }
+    }
+
+    /** The log waits for these fsyncs, so on a slow disk each of them delays the writes. */
+    @Test
+    void aReconfigurationAfterARestartTakesSixFsyncs() throws IOException {
+        MemoryFileSystem files = withStaticFile();
+        open(files).store(FIRST, FIRST);
+        AtomicInteger fsyncs = new AtomicInteger();
+        FileSystem counting = new ForwardingFileSystem(files) {
+            @Override
+            public WritableFile openForWriting(String path) throws IOException {
+                return new ForwardingFile(super.openForWriting(path)) {
+                    @Override
+                    public void force() throws IOException {
+                        fsyncs.incrementAndGet();
+                        super.force();
+                    }
+                };
+            }
+
+            @Override
+            public void forceDirectory(String directory) throws IOException {
+                fsyncs.incrementAndGet();
+                super.forceDirectory(directory);
+            }
+        };
+        ConfigurationFiles restarted = new ConfigurationFiles(counting, CFG, new ServerId(1));
+
+        restarted.store(FIRST, SECOND);
+        assertThat(fsyncs).hasValue(2);
+        restarted.store(SECOND, SECOND);
+        assertThat(fsyncs).hasValue(6);
+    }
+
+    @Test
+    void anAbandonedProposalDoesNotReturnAfterAPowerLoss() throws IOException {
+        for (Loss loss : Loss.values()) {
+            MemoryFileSystem files = withStaticFile();
+            ConfigurationFiles kept = open(files);
+            kept.store(FIRST, SECOND);
+            kept.store(FIRST, FIRST);
+
+            assertThat(State.of(files.afterPowerLoss(loss, new Random(1)))).isEqualTo(new State(FIRST, null));
         }
     }
 

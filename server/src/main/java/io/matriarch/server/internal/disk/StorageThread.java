@@ -255,6 +255,10 @@ public final class StorageThread {
             if (effect instanceof Effect.StorageEffect write) {
                 if (replacesHistory(write)) {
                     performAllBackground();
+                } else if (hasUnforced && write instanceof Effect.StoreConfiguration) {
+                    force(bytes); // the lane would fsync first anyway, and these acks need not wait for several more
+                    // fsyncs
+                    bytes = 0;
                 }
                 boolean isLong = replacesHistory(write);
                 if (!isLong) {
