@@ -50,7 +50,9 @@ public record IntegrityStatus(
     /** Explains {@link #awaitedVoters}, without a subject. */
     public String awaitedSentence() {
         String names = names(awaitedVoters);
-        String held = holdsCopy ? "has only a provisional copy of the data." : "has no data, but its ensemble has.";
+        String held = holdsCopy
+                ? "has only a provisional copy of the data."
+                : "has no data, but its ensemble has. It copies the data from any voter that it reaches.";
         return held + " It does not vote until it has heard from " + names
                 + ", which may have the only copy of some writes. Start " + names
                 + ", or use 'matriarch recover' on a server with"
