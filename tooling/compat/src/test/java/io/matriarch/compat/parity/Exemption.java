@@ -1,6 +1,7 @@
 package io.matriarch.compat.parity;
 
 import io.matriarch.compat.parity.ParityComparison.Attempt;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -9,13 +10,18 @@ import java.util.stream.Stream;
 
 /**
  * The rows of docs/reference/compatibility.md in which Matriarch does not serve because ZooKeeper's behavior would lose data. A row applies
- * only if a server logged it in that trial, and it never excuses lost writes, stale reads or resources.
+ * only if a server logged its message in that trial, and it never excuses lost writes, stale reads or resources.
  */
 enum Exemption {
     /** Excuses no more downtime than the row's condition lasted, and the sessions that expire in such a time. */
     EMPTY_VOTER("empty-voter", "does not vote (until it has heard from|while a voter)|An empty server counts only"),
     /** Applies only if ZooKeeper did discard acknowledged writes. */
-    DIFFERENT_DATA("different-data", "belongs to another ensemble");
+    DIFFERENT_DATA("different-data", "belongs to another ensemble"),
+    /** Applies only to a reconfiguration during a slow disk, and excuses no more than the fsyncs that ZooKeeper omits. */
+    MEMBERSHIP_FSYNCS("membership-fsyncs", "configuration 0x\\p{XDigit}+ (adds|removes|changes)");
+
+    /** Three of the configuration's directory, and two of the admissions. */
+    private static final int ADDITIONAL_FSYNCS = 5;
 
     /** A client that hears nothing for two thirds of its 10 s session timeout gives up its connection. */
     private static final double SESSION_AT_RISK_SECONDS = 6;
@@ -57,6 +63,22 @@ enum Exemption {
                         && (outcome.isDowntime()
                                 || Set.of(UserOutcome.NO_RECOVERY, UserOutcome.UNFINISHED, UserOutcome.LOST_SESSIONS)
                                         .contains(outcome));
+            case MEMBERSHIP_FSYNCS ->
+                outcome.isDowntime()
+                        && attempt.worstPair(outcome).excess(outcome)
+                                <= ADDITIONAL_FSYNCS * fsyncSecondsInReconfigurations(attempt.candidate());
         };
+    }
+
+    /** Returns the sum of the disk delays that overlap with a reconfiguration. */
+    private static double fsyncSecondsInReconfigurations(TrialResult trial) {
+        EventSequence sequence = EventSequence.parse(trial.sequence());
+        Set<EventKind> changes = sequence.topology().isDynamic() ? Set.of(EventKind.GROW, EventKind.SHRINK) : Set.of();
+        return sequence.steps().stream()
+                .filter(step -> step.stream().anyMatch(event -> changes.contains(event.kind())))
+                .flatMap(List::stream)
+                .filter(event -> event.kind() == EventKind.SLOW_DISK)
+                .mapToDouble(event -> event.number(EventParameter.MILLIS) / 1000.0)
+                .sum();
     }
 }

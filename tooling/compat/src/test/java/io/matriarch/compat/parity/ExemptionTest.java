@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ExemptionTest {
@@ -48,6 +49,20 @@ class ExemptionTest {
         assertThat(attempt(result(LOST_WRITES, 40), stuck).exemption(NO_RECOVERY))
                 .contains(Exemption.DIFFERENT_DATA);
         assertThat(attempt(result(LOST_WRITES, 0), stuck).isWorse(NO_RECOVERY)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            reconfig: slow-disk(at=follower,for=9,millis=1000) + shrink(at=other) | 7 | false
+            reconfig: slow-disk(at=follower,for=9,millis=1000) + shrink(at=other) | 8 | true
+            reconfig: slow-disk(at=follower,for=9,millis=1000); shrink(at=other)  | 7 | true
+            zoo.cfg: slow-disk(at=follower,for=9,millis=1000) + shrink(at=other)  | 7 | true
+            """)
+    void membershipFsyncs_excuseOnlyTheirOwnTimeInAReconfiguration(String events, double seconds, boolean isWorse) {
+        SampleResult slow = result(NO_WRITES, seconds)
+                .of("voters=3 observers=0 tls=none tick=500 latency=0 members=" + events)
+                .logging("configuration 0x100000045 removes server 3", 0);
+        assertThat(attempt(result(NO_WRITES, 0), slow).isWorse(NO_WRITES)).isEqualTo(isWorse);
     }
 
     @ParameterizedTest

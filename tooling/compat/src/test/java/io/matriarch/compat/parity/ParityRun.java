@@ -52,7 +52,10 @@ public final class ParityRun {
         }
         Files.createDirectories(options.directory);
         SharedFixtures fixtures = SharedFixtures.create();
-        String archive = "-XX:SharedArchiveFile=" + ZooKeeperArchive.prepare(fixtures);
+        // ZooKeeper ships without a class archive, so it gets one only to save CPU time.
+        List<String> archive = options.hasLightJit
+                ? List.of("-XX:SharedArchiveFile=" + ZooKeeperArchive.prepare(fixtures))
+                : List.of();
         UnaryOperator<ServerBuild> jit = build -> options.hasLightJit ? build.withLightJit() : build;
         ServerBuild reference = jit.apply(ServerBuild.zooKeeper(ServerBuild.REFERENCE, archive));
         List<ServerBuild> candidates = new ArrayList<>();

@@ -23,10 +23,11 @@ final class ResourceUse {
     private long peakWindowTicks;
     private long peakKilobytes;
 
-    /** Starts to measure a new process. */
+    /** Starts to measure a new process. No window includes two starts, because that would count against a faster rollout. */
     synchronized void follow(long next) {
         pid = next;
         processTicks = 0;
+        window.clear();
         window.add(new Sample(System.nanoTime(), totalTicks));
     }
 

@@ -16,6 +16,7 @@ final class SampleResult {
     private TrialResult.GuardEvidence evidence = new TrialResult.GuardEvidence(Set.of(), 0);
     private final List<Map<UserOutcome, Double>> steps = new ArrayList<>();
     private long stallMillis;
+    private String sequence = SEQUENCE;
 
     static SampleResult result(UserOutcome outcome, double value) {
         return new SampleResult().and(outcome, value);
@@ -41,6 +42,11 @@ final class SampleResult {
         return this;
     }
 
+    SampleResult of(String text) {
+        sequence = text;
+        return this;
+    }
+
     SampleResult starved() {
         stallMillis = TrialResult.MAX_STALL_MILLIS + 1;
         return this;
@@ -49,7 +55,7 @@ final class SampleResult {
     TrialResult on(String product) {
         return new TrialResult(
                 "seed-1",
-                SEQUENCE,
+                sequence,
                 product,
                 false,
                 1,

@@ -25,11 +25,14 @@ record ServerBuild(String name, Optional<Path> launcher, List<String> jvmFlags) 
             "-XX:Tier3BackEdgeThreshold=20000");
 
     /** Returns ZooKeeper with the options of zkServer.sh. JMX is off, as with {@code JMXDISABLE=true}, which makes a start cheaper. */
-    static ServerBuild zooKeeper(String name, String archiveFlag) {
+    static ServerBuild zooKeeper(String name, List<String> moreFlags) {
         return new ServerBuild(
                 name,
                 Optional.empty(),
-                List.of("-XX:+HeapDumpOnOutOfMemoryError", "-XX:OnOutOfMemoryError=kill -9 %p", archiveFlag));
+                Stream.concat(
+                                Stream.of("-XX:+HeapDumpOnOutOfMemoryError", "-XX:OnOutOfMemoryError=kill -9 %p"),
+                                moreFlags.stream())
+                        .toList());
     }
 
     /** Returns Matriarch with the defaults of its launcher, after creating the class archive that a first start would create. */

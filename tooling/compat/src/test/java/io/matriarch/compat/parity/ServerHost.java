@@ -28,6 +28,7 @@ final class ServerHost {
     private static final int FSYNC_MILLIS = 1;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration STARTUP_ALLOWANCE = Duration.ofSeconds(3);
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(200);
     private static final String AS_OWN_HOST =
@@ -48,6 +49,7 @@ final class ServerHost {
     private final ResourceUse resources = new ResourceUse();
     private volatile State state = State.STOPPED;
     private volatile CompletableFuture<Void> startup = new CompletableFuture<>();
+    private volatile long startNanos;
     private volatile boolean isEmpty = true;
 
     ServerHost(ServerProcess process, HostNetwork network, Path faultLibrary, Timeline timeline) throws IOException {
@@ -83,6 +85,11 @@ final class ServerHost {
         return isRunning() && startup.isDone();
     }
 
+    /** Returns whether clients expect the server to serve. A start that takes long, for example because of DNS, is downtime. */
+    boolean isExpected() {
+        return hasStarted() || (isRunning() && System.nanoTime() - startNanos > STARTUP_ALLOWANCE.toNanos());
+    }
+
     /** Returns whether the server has served no client since it got its disk. */
     boolean isEmpty() {
         return isEmpty;
@@ -107,6 +114,7 @@ final class ServerHost {
         wrapper.addAll(List.of("unshare", "--mount", "--uts", "sh", "-c", AS_OWN_HOST, name));
         wrapper.addAll(disk.words());
         process.startWithWrapper(wrapper);
+        startNanos = System.nanoTime();
         resources.follow(process.pid());
         startup = Background.run(() ->
                 Await.isTrueWithin(STARTUP_TIMEOUT, STARTUP_POLL_INTERVAL, () -> !process.isAlive() || answersRuok()));

@@ -114,14 +114,14 @@ final class TrialMonitor implements AutoCloseable {
         for (ServerClients server : all) {
             boolean isLeader = server.host().id() == leaderId;
             double share = isLeader ? seconds : seconds / Math.max(1, all.size() - 1);
-            boolean isRunning = server.host().hasStarted();
+            boolean isExpected = server.host().isExpected();
             add(
                     isLeader ? UserOutcome.NO_WRITES_AT_LEADER : UserOutcome.NO_WRITES_AT_OTHERS,
-                    isRunning && noWrites.test(server),
+                    isExpected && noWrites.test(server),
                     share);
             add(
                     isLeader ? UserOutcome.NO_READS_AT_LEADER : UserOutcome.NO_READS_AT_OTHERS,
-                    isRunning && noReads.test(server),
+                    isExpected && noReads.test(server),
                     share);
         }
         emptyVoterSeconds += hasEmptyVoterAndMissingVoter() ? seconds : 0;

@@ -13,8 +13,8 @@ enum UserOutcome {
     NO_WRITES("no writes at any server", "s", 1.25, 2.5),
     NO_READS("no reads at any server", "s", 1.25, 2.5),
     /**
-     * The leader is the server that led at the start of each step. A server does not count while it is stopped or frozen, or its JVM
-     * starts.
+     * The leader is the server that led at the start of each step. A server does not count while it is stopped or frozen, or in the
+     * first seconds in which its JVM starts.
      */
     NO_WRITES_AT_LEADER("no writes at the leader", "s", 1.25, 3.5),
     NO_READS_AT_LEADER("no reads at the leader", "s", 1.25, 3.5),
@@ -26,7 +26,7 @@ enum UserOutcome {
     /** Reads that follow a write at another server by one link delay, before and after the events. */
     STALE_READS("stale reads when healthy", "%", 1.5, 10),
     STALE_READS_IN_EVENTS("stale reads during events", "%", 1.5, 15),
-    /** The CPU time of one server in any ten seconds, in percent of one CPU. */
+    /** The CPU time of one server process in any ten seconds, in percent of one CPU. */
     PEAK_CPU("peak CPU of a server", "%", 1.25, 10),
     /** The resident set. */
     PEAK_MEMORY("peak memory of a server", "MB", 1.25, 32);

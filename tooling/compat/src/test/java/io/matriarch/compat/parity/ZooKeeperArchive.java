@@ -46,7 +46,7 @@ final class ZooKeeperArchive {
 
     private static Set<String> loadedClasses(SharedFixtures fixtures) throws IOException {
         Path logs = fixtures.directory().resolve("training");
-        ServerBuild build = ServerBuild.zooKeeper("training", "-XX:DumpLoadedClassList=" + CLASS_LIST);
+        ServerBuild build = ServerBuild.zooKeeper("training", List.of("-XX:DumpLoadedClassList=" + CLASS_LIST));
         if (!new SequenceTrial(fixtures, build, EventSequence.parse(TRAINING), logs)
                 .run("training", 1)
                 .hasValues()) {
