@@ -40,6 +40,11 @@ final class ActiveLearner implements LearnerState {
     /** The history's applied bytes minus the feed's sent bytes when the feed was last seen empty, or first seen; null before that. */
     private @Nullable Long feedOffsetBytes;
 
+    /** The proposal whose acknowledgment is being timed, and when it was seen to be written. */
+    private Zxid timed = Zxid.NONE;
+
+    private long timedNanos;
+
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
 
     ActiveLearner(LearnerLink link, Synchronizing before, Limits limits, Now now) {
@@ -58,8 +63,12 @@ final class ActiveLearner implements LearnerState {
         return slowPacketAt != null && now.millisSince(slowPacketAt.nanos()) < millis;
     }
 
-    /** Called regularly, as the basis of {@link #unsentBytes}. */
-    void checkFeed(History history) {
+    /** Called regularly, as the basis of {@link #unsentBytes} and {@link #ackDelayMillis}. */
+    void checkFeed(Now now, History history) {
+        if (link.isObserver || !timed.isAfter(ackedThrough)) {
+            timed = link.feed.written();
+            timedNanos = now.nanos();
+        }
         if (feedOffsetBytes == null || link.feed.queued() == 0) {
             feedOffsetBytes = history.appliedBytes() - link.feed.sentBytes();
         }
@@ -68,6 +77,11 @@ final class ActiveLearner implements LearnerState {
     /** Estimates the size of the committed transactions that wait in the feed, however old they are. */
     long unsentBytes(History history) {
         return feedOffsetBytes == null ? 0 : history.appliedBytes() - link.feed.sentBytes() - feedOffsetBytes;
+    }
+
+    /** A lower bound of the time that a follower takes to acknowledge a proposal, without the time in the feed. */
+    long ackDelayMillis(Now now) {
+        return now.millisSince(timedNanos);
     }
 
     /** Restarts the timer for an outstanding acknowledgment. */

@@ -53,6 +53,9 @@ final class LearnerFeed {
     private Zxid sent = Zxid.NONE;
 
     private Zxid committed = Zxid.NONE;
+    /** The value of {@link #sent} when the host last had nothing left to write. */
+    private Zxid drained = Zxid.NONE;
+
     private long sentBytes;
     private long windowStartBytes;
     /** The LinkWritable events that the host owes. */
@@ -77,6 +80,11 @@ final class LearnerFeed {
 
     Zxid sent() {
         return sent;
+    }
+
+    /** The last entry that has probably reached the socket. */
+    Zxid written() {
+        return isWindowFull ? drained : sent;
     }
 
     /** The size of all transactions that were sent. */
@@ -159,6 +167,7 @@ final class LearnerFeed {
     void linkWritable() {
         awaited = Math.max(0, awaited - 1);
         isWindowFull &= awaited > 0;
+        drained = awaited > 0 ? drained : sent;
         advance();
     }
 

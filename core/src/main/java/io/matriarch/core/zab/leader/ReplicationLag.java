@@ -53,8 +53,8 @@ final class ReplicationLag {
     }
 
     /**
-     * A member is disconnected only if a snapshot lets it catch up sooner. Until then it serves stale reads, as a ZooKeeper server does. A
-     * follower that the quorum needs gets its snapshot without delay. A backup needs every transaction.
+     * A member that is behind serves stale reads for as long as a ZooKeeper server would, unless a snapshot lets it catch up sooner. A
+     * follower that the quorum needs is disconnected only for that snapshot, but without delay. A backup needs every transaction.
      */
     private void check(ActiveLearner learner) {
         LearnerLink link = learner.link;
@@ -62,7 +62,7 @@ final class ReplicationLag {
         Mark missed = oldest(mark -> mark.nanos - learner.sinceNanos >= 0 && mark.committed.isAfter(position));
         long millis = zab.now().millisSince(missed.nanos);
         learner.isBehind = millis > 0;
-        learner.checkFeed(history);
+        learner.checkFeed(zab.now(), history);
         if (millis < zab.limits().tickMillis()) {
             return;
         }
@@ -70,6 +70,10 @@ final class ReplicationLag {
         boolean isDue = isNeeded(link) || (millis > zab.limits().syncMillis() && !link.isTool());
         if (isDue && SyncPlanner.isSnapshotCheaper(history, lackingBytes)) {
             links.dropAsSlow(link, "it is " + millis + " ms behind, and lacks more than a snapshot");
+        } else if (!isNeeded(link)
+                && learner.ackDelayMillis(zab.now()) > zab.limits().syncMillis()) {
+            links.dropAsSlow(
+                    link, "it is " + millis + " ms behind, and has not acknowledged a proposal within syncLimit");
         } else {
             zab.report(
                     Overload.LEARNER_BEHIND,

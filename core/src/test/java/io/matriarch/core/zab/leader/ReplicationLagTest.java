@@ -9,6 +9,7 @@ import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.zab.leader.BusyLeader.Kind;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.quorum.PacketType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,12 +31,30 @@ class ReplicationLagTest {
         assertThat(leader.count(Overload.LEARNER_BEHIND)).isZero();
 
         for (int tick = 0; tick < 2 * SYNC_LIMIT; tick++) {
-            leader.pass(TICK, slow.ack(z(2, 2 + tick / 4)));
+            slow.packets(PacketType.PROPOSAL).forEach(proposal -> slow.ack(new Zxid(proposal.zxid())));
+            leader.pass(TICK, tick % 3 == 0 ? slow.readsWindow() : slow);
         }
 
         assertThat(leader.warnings()).singleElement().asString().contains("10.0.0.", "ms behind");
         assertThat(slow.got()).doesNotContain("CLOSED");
         assertThat(leader.count(Overload.COMMIT_DELAYED)).isZero();
+    }
+
+    /** ZooKeeper's rule, which limits how stale the reads of a follower can be. */
+    @ParameterizedTest
+    @EnumSource
+    void r36_aFollowerThatTakesSyncLimitToAcknowledgeASentProposalIsDisconnected(Kind kind) {
+        ScriptedLearner slow = leader.join(kind);
+        leader.write(30, 3_000);
+        slow.readsAll();
+
+        for (int tick = 0; tick < SYNC_LIMIT; tick++) {
+            leader.pass(TICK, slow.ack(z(2, 2 + tick)));
+        }
+        assertThat(slow.got()).doesNotContain("CLOSED");
+        leader.pass(2 * TICK, slow);
+
+        assertThat(slow.got().contains("CLOSED")).isEqualTo(kind.isFollower());
     }
 
     @ParameterizedTest
