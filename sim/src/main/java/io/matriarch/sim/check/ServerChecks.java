@@ -172,6 +172,11 @@ public final class ServerChecks {
     }
 
     /** Checks the result of recovery, at startup or on a reload. */
+    /** Whether the history on disk is a provisional copy (ZAB-21). */
+    public boolean holdsCopy() {
+        return holdsCopy;
+    }
+
     public void recovered(ServerLog.Found found, Recovered recovered) {
         if (mayBeDamaged && !recovered.isTrusted()) {
             // The server makes no claim about its log. Once it trusts the log again, the log must contain everything

@@ -184,12 +184,14 @@ final class StorageFaults {
                 && plan.quorums().isQuorum(voter -> voter != host.sid());
     }
 
-    /** A server that has never been synchronized may abstain (ZAB-21), so it cannot stand in for the victim. */
+    /** A server that has never been synchronized may abstain, even with a copy (ZAB-21), so it cannot stand in for the victim. */
     private boolean isSafe(SimHost host) {
         return host.isUp()
                 && !host.isForeign()
                 && host.server().isServing()
-                && world.hosts().stream().allMatch(each -> each.seenEpoch() > 0);
+                && world.hosts().stream()
+                        .allMatch(each ->
+                                each.seenEpoch() > 0 && !each.serverChecks().holdsCopy());
     }
 
     /** An ensemble that has never had znodes would give way to the foreign data (ZAB-20). */
