@@ -111,9 +111,11 @@ final class TrialMonitor implements AutoCloseable {
         Predicate<ServerClients> noReads = server -> now - server.lastReadNanos() > SILENCE_NANOS;
         add(UserOutcome.NO_WRITES, all.stream().allMatch(noWrites), seconds);
         add(UserOutcome.NO_READS, all.stream().allMatch(noReads), seconds);
+        long others =
+                all.stream().filter(server -> server.host().id() != leaderId).count();
         for (ServerClients server : all) {
             boolean isLeader = server.host().id() == leaderId;
-            double share = isLeader ? seconds : seconds / Math.max(1, all.size() - 1);
+            double share = isLeader ? seconds : seconds / others;
             boolean isExpected = server.host().isExpected();
             add(
                     isLeader ? UserOutcome.NO_WRITES_AT_LEADER : UserOutcome.NO_WRITES_AT_OTHERS,
