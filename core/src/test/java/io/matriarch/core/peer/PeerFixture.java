@@ -57,6 +57,7 @@ public final class PeerFixture {
     private MemoryBudget memory = MemoryBudget.UNLIMITED;
     private int sessionGrainMillis = TICK;
     private int snapCount = 100_000;
+    private long replicationBytes;
     private boolean hasConditionalCommits;
     private final SessionRules sessionRules;
     private final boolean hasOracle;
@@ -190,6 +191,12 @@ public final class PeerFixture {
         return crashAndRestart();
     }
 
+    /** Restarts the server with this limit for its replication buffers, including the backlog of its log. */
+    public PeerFixture withReplicationBytes(long bytes) {
+        replicationBytes = bytes;
+        return crashAndRestart();
+    }
+
     /** The same server, started anew, with short heartbeats. */
     public PeerFixture with(HeartbeatConfig config) {
         heartbeat = config;
@@ -241,6 +248,7 @@ public final class PeerFixture {
                 .conditionalCommits(hasConditionalCommits)
                 .standing(standing)
                 .memory(memory)
+                .replicationBytes(replicationBytes)
                 .snapshots(snapCount, 4L << 30)
                 .observers(observers)
                 .hasOracle(hasOracle);

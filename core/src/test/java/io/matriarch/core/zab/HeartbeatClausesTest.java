@@ -55,6 +55,26 @@ class HeartbeatClausesTest {
         return followers;
     }
 
+    /** Like {@link #led}, but with little room for the backlog of the leader's log. */
+    private List<ScriptedLearner> ledWithSmallBacklog() {
+        leader.withReplicationBytes(16);
+        return led();
+    }
+
+    /** Stalls the disk, and writes until commits depend on it. Returns the last entry, which no follower has acknowledged. */
+    private Zxid fillBacklog(List<ScriptedLearner> followers) {
+        leader.holdStorage();
+        for (int session = 0x100;
+                leader.status().lastCommitted().equals(leader.status().lastLogged());
+                session++) {
+            assertThat(session).isLessThan(0x200);
+            followers.get(0).forwards(session, 0, new Request.CreateSession(1000));
+            followers.forEach(follower -> follower.ack(leader.status().lastLogged()));
+        }
+        followers.get(0).forwards(0x200, 0, new Request.CreateSession(1000));
+        return leader.status().lastLogged();
+    }
+
     /** A client with a session at the leader. */
     private ScriptedClient client(List<ScriptedLearner> followers) {
         ScriptedClient client = leader.client().connects(4000);
@@ -74,8 +94,9 @@ class HeartbeatClausesTest {
 
     @Test
     void eachCompletedFsyncOfALongWriteReleasesAHeartbeat() {
-        List<ScriptedLearner> followers = led();
-        leader.holdStorage().client().connects(4000);
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
+        fillBacklog(followers);
+        Zxid committed = leader.status().lastCommitted();
         for (int fsync = 0; fsync < 5; fsync++) {
             leader.forget().afterMillis(2 * INTERVAL);
             assertThat(beatsTo(followers.get(0))).isEmpty();
@@ -84,7 +105,7 @@ class HeartbeatClausesTest {
             followers.forEach(ScriptedLearner::echoesLast);
         }
         assertThat(leader.status().isServing()).isTrue();
-        assertThat(leader.status().lastCommitted()).isEqualTo(Zxid.ZERO);
+        assertThat(leader.status().lastCommitted()).isEqualTo(committed);
     }
 
     private int patienceOf(ScriptedLearner learner) {
@@ -152,10 +173,9 @@ class HeartbeatClausesTest {
 
     @Test
     void aHeartbeatIsSentWhenWhatWasLoggedBeforeItIsOnDisk() {
-        List<ScriptedLearner> followers = led();
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
         ScriptedLearner one = followers.get(0);
-        leader.holdStorage();
-        one.forwards(0x100, 0, new Request.CreateSession(1000));
+        fillBacklog(followers);
         leader.afterMillis(3 * INTERVAL);
         assertThat(beatsTo(one)).isEmpty();
         leader.stored();
@@ -184,12 +204,63 @@ class HeartbeatClausesTest {
 
     // --- a disk that hangs -------------------------------------------------------------------------------------------
 
+    /** A ZooKeeper leader continues too. Replacing it would interrupt every client, and leave its own without a server. */
+    @Test
+    void aLeaderWhoseFollowersCommitWithoutItsDiskServesForAMinute() {
+        List<ScriptedLearner> followers = led();
+        ScriptedClient client = client(followers);
+        leader.holdStorage();
+
+        for (int second = 1; second <= 59; second++) {
+            client.asks(second, ScriptedClient.create("/" + second, 0));
+            Zxid written = z(1, 1 + second);
+            followers.forEach(follower -> follower.ack(written));
+            respondFor(1_000, followers);
+        }
+        assertThat(client.answers()).hasSize(59).endsWith("59 0");
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+
+        respondFor(1_000 + 2 * HEARTBEAT.maxMillis(), followers);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
+    void theTimeoutAllowsForADiskThatHeartbeatsBypass() {
+        List<ScriptedLearner> followers = led();
+        respondFor(20_000, followers);
+        assertThat(patienceOf(followers.get(0))).isLessThan(HEARTBEAT.maxMillis());
+        leader.holdStorage().client().connects(4000);
+
+        respondFor(HEARTBEAT.maxMillis(), followers);
+        leader.stored().afterMillis(INTERVAL);
+
+        assertThat(patienceOf(followers.get(0))).isEqualTo(HEARTBEAT.maxMillis());
+    }
+
+    @Test
+    void aLeaderThatBypassesItsDiskStaysWhileAllDisksStall() {
+        led();
+        leader.holdStorage().client().connects(4000);
+
+        for (int millis = 0; millis < PeerFixture.TICK * PeerFixture.SYNC_LIMIT - INTERVAL; millis += INTERVAL) {
+            leader.afterMillis(INTERVAL);
+        }
+
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+    }
+
+    private void respondFor(int millis, List<ScriptedLearner> followers) {
+        for (int left = millis; left > 0 && leader.status().isServing(); left -= INTERVAL) {
+            leader.afterMillis(INTERVAL);
+            followers.forEach(ScriptedLearner::echoesLast);
+        }
+    }
+
     /** What is written is on both followers' disks, and not on ours. */
     private List<ScriptedLearner> hangsAlone() {
-        List<ScriptedLearner> followers = led();
-        leader.holdStorage();
-        followers.get(0).forwards(0x100, 0, new Request.CreateSession(1000));
-        followers.forEach(follower -> follower.ack(z(1, 1)));
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
+        Zxid last = fillBacklog(followers);
+        followers.forEach(follower -> follower.ack(last));
         return followers;
     }
 
@@ -227,13 +298,12 @@ class HeartbeatClausesTest {
     /** It would be their turn to give way soon. */
     @Test
     void aLeaderWaitsLongerForItsDiskWhereTheOthersWereNotFasterLately() {
-        List<ScriptedLearner> followers = led();
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
         leader.afterMillis(INTERVAL);
         leader.afterMillis(HEARTBEAT.maxMillis() * 2 / 3);
         followers.forEach(ScriptedLearner::echoesLast);
-        leader.holdStorage();
-        followers.get(0).forwards(0x100, 0, new Request.CreateSession(1000));
-        followers.forEach(follower -> follower.ack(z(1, 1)));
+        Zxid last = fillBacklog(followers);
+        followers.forEach(follower -> follower.ack(last));
         leader.afterMillis(HEARTBEAT.maxMillis() + INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         leader.afterMillis(HEARTBEAT.maxMillis());
@@ -257,21 +327,20 @@ class HeartbeatClausesTest {
         for (int i = 0; i < 3; i++) {
             leader.afterMillis(HEARTBEAT.maxMillis()).stored().afterMillis(INTERVAL / 2);
             followers.get(0).forwards(0x100, 1, ScriptedClient.create("/" + i, 0));
-            long written = i + 2L;
-            followers.forEach(follower -> follower.echoesLast().ack(z(1, written)));
+            followers.forEach(
+                    follower -> follower.echoesLast().ack(leader.status().lastLogged()));
         }
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
     }
 
     @Test
     void whileTooFewOthersCouldLeadALeaderWaitsForItsDisk() {
-        List<ScriptedLearner> followers = led();
-        leader.holdStorage();
-        followers.get(0).forwards(0x100, 0, new Request.CreateSession(1000));
-        followers.get(0).ack(z(1, 1));
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
+        Zxid last = fillBacklog(followers);
+        followers.get(0).ack(last);
         leader.afterMillis(PeerFixture.TICK * PeerFixture.SYNC_LIMIT - 2 * INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
-        followers.get(1).ack(z(1, 1));
+        followers.get(1).ack(last);
         leader.afterMillis(INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
     }
@@ -366,11 +435,10 @@ class HeartbeatClausesTest {
     /** The thread that waits for the disk waits for a processor as well. */
     @Test
     void aLeaderWhoseTimersComeLateWaitsLongerForItsDisk() {
-        List<ScriptedLearner> followers = led();
+        List<ScriptedLearner> followers = ledWithSmallBacklog();
         isLate(followers, 4);
-        leader.holdStorage();
-        followers.get(0).forwards(0x100, 0, new Request.CreateSession(1000));
-        followers.forEach(follower -> follower.ack(z(1, 1)));
+        Zxid last = fillBacklog(followers);
+        followers.forEach(follower -> follower.ack(last));
         leader.afterMillis(HEARTBEAT.maxMillis() + INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         leader.afterMillis(HEARTBEAT.maxMillis());

@@ -88,7 +88,7 @@ public enum Invariant {
     OWN_CONFIGURATION("ZAB-14, ZAB-D22: /zookeeper/config shows the server's own configuration"),
     LEADER_KEPT("ZAB-18.47: short pauses and delays do not make a server leave an established leader"),
     HANGING_DISK_NOTICED(
-            "docs/guide/elections.md: a leader whose disk hangs steps down within the heartbeat timeout, if others can lead"),
+            "docs/guide/elections.md: a leader whose disk hangs keeps committing, or steps down in time if others can lead"),
     SESSION_KEPT("CLIENT-10.1: a hanging disk alone does not expire the session of an active client"),
     PROGRESS("ZAB-18.44 to ZAB-18.46, ELECTION-8.15: a healthy, connected quorum commits within a bounded time"),
     LEDGER_BALANCED("ADR 14: when the clients have left, their requests, responses, events and watches hold no memory"),

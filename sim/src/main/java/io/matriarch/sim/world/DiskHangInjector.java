@@ -1,13 +1,15 @@
 package io.matriarch.sim.world;
 
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.text.Hex;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one disk hang at a time in a {@link HangingPlan} run, and checks that the hang is detected. */
+/** Makes one disk hang at a time in a {@link HangingPlan} run, and checks that a leader commits or steps down. */
 final class DiskHangInjector {
     private static final long MILLI = 1_000_000;
     private static final long WATCH_NANOS = 2 * MILLI;
@@ -29,6 +31,11 @@ final class DiskHangInjector {
 
     /** The time since which every server has been able to follow any other. */
     private long allUpSinceNanos = Long.MAX_VALUE;
+
+    /** A proposal of the hanging leader, and the time at which it was first seen. */
+    private Zxid awaited = Zxid.NONE;
+
+    private long awaitedSinceNanos;
 
     DiskHangInjector(World world, RandomSource random) {
         this.world = world;
@@ -118,11 +125,20 @@ final class DiskHangInjector {
     private void check(SimHost host, long now) {
         long limitNanos = Math.max(boundNanos(), 2 * followerHungNanos) + SLACK_NANOS;
         boolean isDue = host.forcingNanos() > limitNanos && now - allUpSinceNanos > limitNanos;
-        if (isDue && host.isUp() && host.server().isEstablishedLeader()) {
+        if (!host.isUp() || !host.server().isEstablishedLeader()) {
+            awaited = Zxid.NONE;
+            return;
+        }
+        PeerStatus status = host.peer().status();
+        if (!awaited.isAfter(status.lastCommitted())) {
+            awaited = status.lastLogged();
+            awaitedSinceNanos = now;
+        }
+        if (isDue && now - awaitedSinceNanos > limitNanos) {
             throw new InvariantViolation(
                     Invariant.HANGING_DISK_NOTICED,
                     "server " + host.sid() + " still leads although an fsync has been pending for "
-                            + host.forcingNanos() / MILLI + " ms");
+                            + host.forcingNanos() / MILLI + " ms, and " + awaited + " is not committed");
         }
     }
 }

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Creates plans for Matriarch-only runs in which the main fault is a hanging disk. It is usually the leader's disk, directly after the
- * leader is established. The leader must step down in time ({@code HANGING_DISK_NOTICED}), and no client may lose its session ({@code
- * SESSION_KEPT}).
+ * leader is established. The leader must keep committing or step down in time ({@code HANGING_DISK_NOTICED}), and no client may
+ * lose its session ({@code SESSION_KEPT}).
  */
 final class HangingPlan {
     private static final long MILLI = 1_000_000;

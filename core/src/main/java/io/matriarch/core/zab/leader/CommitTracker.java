@@ -129,6 +129,11 @@ final class CommitTracker {
         return isSnapshotBehind || gate.waitingBytes() > history.buffers().storageLimitBytes();
     }
 
+    /** Whether the up-to-date followers are a quorum by themselves, and this server's own backlog does not stop the commits. */
+    boolean commitsWithoutOwnDisk() {
+        return !isOwnDiskBehind() && membership.active().isQuorum(sid -> links.follower(sid) != null);
+    }
+
     /** Says what the oldest proposal waits for, which must exist. */
     String describeAwaited() {
         Zxid oldest = history.pending().getFirst().zxid();

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
- * than the maximum heartbeat timeout.
+ * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if a heartbeat waits for it
+ * for longer than the maximum heartbeat timeout ({@link LeaderHeartbeats}).
  *
  * <p>Most followers leave such a leader on their own ({@code LeaderTimeout}). This class covers followers that were given a longer timeout
  * because they could not have elected a leader without this server.

@@ -78,15 +78,22 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 zab.membership(), zab.limits(), zab.lateness(), zab.clock(), zab.clientService(), links, exit);
         DiskStallDetector disk =
                 new DiskStallDetector(zab.limits(), zab.lateness(), zab.history(), zab.membership(), links, exit);
-        this.heartbeats =
-                new LeaderHeartbeats(zab.limits(), zab.lateness(), zab.clock(), zab.gate(), links, disk, lease);
+        this.commitment = new CommitTracker(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
+        this.heartbeats = new LeaderHeartbeats(
+                zab.limits(),
+                zab.lateness(),
+                zab.clock(),
+                zab.gate(),
+                links,
+                disk,
+                lease,
+                commitment::commitsWithoutOwnDisk);
         heartbeats.establishedIn(establishedInMillis);
         this.pingRounds = new PingRounds(zab.clock(), links, heartbeats);
         this.confirmed = new LeaderConfirmationQueue(zab.history(), pingRounds);
         this.sessions = new SessionTracker(zab.now(), zab.limits().sessionGrainMillis());
         boolean hasLocal = zab.clientService().sessionRules().hasLocal();
         this.leaderSessions = new LeaderSessions(zab.self(), sessions, hasLocal, zab.clock());
-        this.commitment = new CommitTracker(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
         this.conditionalCommits = synchronization.conditionalCommits();
         this.proposer = new Proposer(
                 preparation(),

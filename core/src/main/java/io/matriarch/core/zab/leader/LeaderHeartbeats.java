@@ -9,24 +9,25 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.quorum.Heartbeat;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends an established leader's fast heartbeats to the learners that support them. The responses renew the {@link LeaderLease}.
  *
- * <p>Heartbeats also test the disks. The leader sends one when its earlier writes are durable, and the learner responds when its own are. A
- * server with a stalled disk is therefore as silent as a partitioned one. If the writes need several slow fsyncs, as for a new log file,
- * the first is enough.
+ * <p>Heartbeats also test the disks. The learner responds when its earlier writes are durable, and a leader whose commits depend on its own
+ * disk sends one when its writes are. Such a server with a stalled disk is therefore as silent as a partitioned one. If the writes need
+ * several slow fsyncs, as for a new log file, the first is enough.
  *
- * <p>The exception is an online restore. Installing its snapshot keeps a healthy disk busy for far longer than followers wait, so
- * heartbeats bypass the disk meanwhile. The leader proposes nothing during that time, and the bypass is bounded.
+ * <p>Heartbeats bypass the leader's disk while the followers commit without it, as they would for a ZooKeeper leader. They also bypass it
+ * during an online restore, whose snapshot keeps a healthy disk busy for far longer than followers wait. Both bypasses are bounded.
  */
 public final class LeaderHeartbeats {
     /** The zxid field of a KEEPALIVE that reports a slowly arriving packet or a slow disk, either of which delays heartbeats (ZAB-R33). */
     public static final long RECEIVING = 1;
 
-    /** A snapshot installation may take this long, or {@code initLimit} if that is longer, before the disk counts as hung. */
-    private static final int MIN_INSTALL_TIMEOUT_MILLIS = 60_000;
+    /** Heartbeats bypass a busy disk for this long, or for {@code initLimit} if that is longer. Then the disk counts as hung. */
+    private static final int MIN_BYPASS_MILLIS = 60_000;
 
     private final Limits limits;
     private final TimerLateness lateness;
@@ -35,6 +36,7 @@ public final class LeaderHeartbeats {
     private final LearnerLinks links;
     private final DiskStallDetector disk;
     private final LeaderLease lease;
+    private final BooleanSupplier commitsWithoutDisk;
 
     private long number;
     private long nextNanos;
@@ -44,6 +46,8 @@ public final class LeaderHeartbeats {
     private @Nullable Long settledNanos;
     /** When the snapshot installation was first seen; a leader installs one at most, and then steps down. */
     private @Nullable Now installStart;
+    /** When a heartbeat first bypassed the writes that the disk is still busy with; null if it has responded since. */
+    private @Nullable Now bypassStart;
 
     LeaderHeartbeats(
             Limits limits,
@@ -52,7 +56,8 @@ public final class LeaderHeartbeats {
             DurabilityGate gate,
             LearnerLinks links,
             DiskStallDetector disk,
-            LeaderLease lease) {
+            LeaderLease lease,
+            BooleanSupplier commitsWithoutDisk) {
         this.limits = limits;
         this.lateness = lateness;
         this.clock = clock;
@@ -60,6 +65,7 @@ public final class LeaderHeartbeats {
         this.links = links;
         this.disk = disk;
         this.lease = lease;
+        this.commitsWithoutDisk = commitsWithoutDisk;
         this.nextNanos = clock.now().nanos();
         lateness.begin();
     }
@@ -96,7 +102,7 @@ public final class LeaderHeartbeats {
             gate.whenResponsive(this::send);
         }
         disk.timePassed(now);
-        lease.stepDownIfExpired(now, isAwaitingDisk);
+        lease.stepDownIfExpired(now, isAwaitingDisk || bypassStart != null); // the followers may share that disk
     }
 
     /** Records a looking voter, which could help to replace this leader if its disk is stalled. */
@@ -105,13 +111,29 @@ public final class LeaderHeartbeats {
     }
 
     private boolean bypassesDisk(Now now) {
-        if (!gate.isInstallingSnapshot()) {
+        if (gate.isInstallingSnapshot()) {
+            installStart = installStart == null ? now : installStart;
+            return isWithinBypass(now, installStart);
+        } else if (isAwaitingDisk || !commitsWithoutDisk.getAsBoolean()) {
             return false;
+        } else if (bypassStart != null) {
+            return isWithinBypass(now, bypassStart);
         }
-        if (installStart == null) {
-            installStart = now;
+        bypassStart = now;
+        gate.whenResponsive(() -> endBypass(now));
+        return true;
+    }
+
+    private boolean isWithinBypass(Now now, Now start) {
+        return now.millisSince(start.nanos()) < Math.max(MIN_BYPASS_MILLIS, limits.initMillis());
+    }
+
+    /** The timeouts allow for the disk's latency, because the next heartbeat may have to wait for the disk. */
+    private void endBypass(Now start) {
+        bypassStart = null;
+        for (ActiveLearner learner : links.active()) {
+            learner.heartbeats.delayed(clock.now().nanos() - start.nanos());
         }
-        return now.millisSince(installStart.nanos()) < Math.max(MIN_INSTALL_TIMEOUT_MILLIS, limits.initMillis());
     }
 
     long deadlineNanos() {
