@@ -52,7 +52,7 @@ public record IntegrityStatus(
         String names = names(awaitedVoters);
         String held = holdsCopy
                 ? "has only a provisional copy of the data."
-                : "has no data, but its ensemble has. It copies the data from any voter that it reaches.";
+                : "has no data, but its ensemble has. It copies the data if it reaches a voter of release 0.3.0 or later.";
         return held + " It does not vote until it has heard from " + names
                 + ", which may have the only copy of some writes. Start " + names
                 + ", or use 'matriarch recover' on a server with"

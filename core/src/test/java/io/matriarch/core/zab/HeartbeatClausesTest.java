@@ -93,19 +93,13 @@ class HeartbeatClausesTest {
     }
 
     @Test
-    void eachCompletedFsyncOfALongWriteReleasesAHeartbeat() {
-        List<ScriptedLearner> followers = ledWithSmallBacklog();
-        fillBacklog(followers);
-        Zxid committed = leader.status().lastCommitted();
+    void eachCompletedFsyncOfALongWriteShowsThatTheDiskIsAlive() {
+        List<ScriptedLearner> followers = hangsAlone();
         for (int fsync = 0; fsync < 5; fsync++) {
-            leader.forget().afterMillis(2 * INTERVAL);
-            assertThat(beatsTo(followers.get(0))).isEmpty();
+            respondFor(HEARTBEAT.maxMillis() - INTERVAL, followers);
             leader.step(new Event.DiskProgressed());
-            assertThat(beatsTo(followers.get(0))).hasSize(1);
-            followers.forEach(ScriptedLearner::echoesLast);
         }
         assertThat(leader.status().isServing()).isTrue();
-        assertThat(leader.status().lastCommitted()).isEqualTo(committed);
     }
 
     private int patienceOf(ScriptedLearner learner) {
@@ -172,19 +166,25 @@ class HeartbeatClausesTest {
     // --- the work path -----------------------------------------------------------------------------------------------
 
     @Test
-    void aHeartbeatIsSentWhenWhatWasLoggedBeforeItIsOnDisk() {
-        List<ScriptedLearner> followers = ledWithSmallBacklog();
-        ScriptedLearner one = followers.get(0);
-        fillBacklog(followers);
-        leader.afterMillis(3 * INTERVAL);
-        assertThat(beatsTo(one)).isEmpty();
-        leader.stored();
-        assertThat(beatsTo(one)).hasSize(1);
+    void aLeaderThatNobodyCanReplaceKeepsItsFollowerAndItsClientsWhileItsDiskHangs() {
+        List<ScriptedLearner> followers = led();
+        ScriptedClient client = client(followers);
+        followers.get(1).disconnects();
+        leader.holdStorage();
+        followers.get(0).forwards(0x100, 0, new Request.CreateSession(100_000));
+        followers.get(0).ack(z(1, 2));
+
+        respondFor(1_000, followers.subList(0, 1));
+        client.asks(1, new Request.GetData("/", false));
+        respondFor(9_000, followers.subList(0, 1));
+
+        assertThat(client.answers()).startsWith("1 0");
+        assertThat(beatsTo(followers.get(0))).hasSize(10_000 / INTERVAL);
+        assertThat(leader.status().lastLogged()).as("no session has expired").isEqualTo(z(1, 2));
     }
 
     // --- the first heartbeat -----------------------------------------------------------------------------------------
 
-    /** Heartbeats go through the log, so that from a disk that hangs none comes that a follower could miss. */
     @Test
     void theFirstHeartbeatFollowsUpToDateAndWhatWasHeldBackWithoutWaitingForTheDisk() {
         leader.elected();
@@ -198,8 +198,6 @@ class HeartbeatClausesTest {
         two.ackNewLeader();
         assertThat(two.got()).startsWith("UPTODATE", "PROPOSAL (1,1)").hasSize(3);
         assertThat(patienceOf(two)).isEqualTo(HEARTBEAT.maxMillis());
-        leader.afterMillis(3 * INTERVAL);
-        assertThat(beatsTo(two)).as("the second goes through the log").hasSize(1);
     }
 
     // --- a disk that hangs -------------------------------------------------------------------------------------------
@@ -225,20 +223,7 @@ class HeartbeatClausesTest {
     }
 
     @Test
-    void theTimeoutAllowsForADiskThatHeartbeatsBypass() {
-        List<ScriptedLearner> followers = led();
-        respondFor(20_000, followers);
-        assertThat(patienceOf(followers.get(0))).isLessThan(HEARTBEAT.maxMillis());
-        leader.holdStorage().client().connects(4000);
-
-        respondFor(HEARTBEAT.maxMillis(), followers);
-        leader.stored().afterMillis(INTERVAL);
-
-        assertThat(patienceOf(followers.get(0))).isEqualTo(HEARTBEAT.maxMillis());
-    }
-
-    @Test
-    void aLeaderThatBypassesItsDiskStaysWhileAllDisksStall() {
+    void aLeaderStaysWhileAllDisksStall() {
         led();
         leader.holdStorage().client().connects(4000);
 
@@ -313,9 +298,9 @@ class HeartbeatClausesTest {
     @Test
     void aLeadersOwnSlowFsyncDoesNotMakeItsFollowersLookSlow() {
         List<ScriptedLearner> followers = hangsAlone();
-        leader.afterMillis(HEARTBEAT.maxMillis()).step(new Event.DiskProgressed());
-        followers.forEach(ScriptedLearner::echoesLast);
-        leader.afterMillis(HEARTBEAT.maxMillis());
+        respondFor(HEARTBEAT.maxMillis(), followers);
+        leader.step(new Event.DiskProgressed());
+        respondFor(HEARTBEAT.maxMillis(), followers);
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         leader.afterMillis(INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);

@@ -3,31 +3,38 @@ package io.matriarch.core.zab.leader;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.TimerLateness;
+import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if a heartbeat waits for it
- * for longer than the maximum heartbeat timeout ({@link LeaderHeartbeats}).
+ * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
+ * than the maximum heartbeat timeout.
  *
- * <p>Most followers leave such a leader on their own ({@code LeaderTimeout}). This class covers followers that were given a longer timeout
- * because they could not have elected a leader without this server.
+ * <p>A stall is tolerated for a minute while the followers commit without this disk, as they would for a ZooKeeper leader. The same
+ * applies to an online restore, whose snapshot keeps a healthy disk busy.
  *
  * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
  * to join or looking for a leader. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks
  * were recently almost as slow, because they are likely to stall next.
  */
 final class DiskStallDetector {
+    /** The longest stall that is tolerated, unless {@code initLimit} is longer. */
+    private static final int TOLERATED_MILLIS = 60_000;
+
     private final Limits limits;
     private final TimerLateness lateness;
     private final History history;
+    private final DurabilityGate gate;
     private final Membership membership;
+    private final CommitTracker commitment;
     private final LearnerLinks links;
     private final RoleExit exit;
 
@@ -39,37 +46,41 @@ final class DiskStallDetector {
     private long deadlineNanos = Long.MAX_VALUE;
     private boolean hasLookedAgain;
 
-    DiskStallDetector(
-            Limits limits,
-            TimerLateness lateness,
-            History history,
-            Membership membership,
-            LearnerLinks links,
-            RoleExit exit) {
-        this.limits = limits;
-        this.lateness = lateness;
-        this.history = history;
-        this.membership = membership;
+    DiskStallDetector(ZabContext zab, CommitTracker commitment, LearnerLinks links, RoleExit exit) {
+        this.limits = zab.limits();
+        this.lateness = zab.lateness();
+        this.history = zab.history();
+        this.gate = zab.gate();
+        this.membership = zab.membership();
+        this.commitment = commitment;
         this.links = links;
         this.exit = exit;
     }
 
-    /** Starts waiting for everything logged so far to become durable. */
-    void begin(Now now) {
+    /** Starts waiting for the disk to respond, unless an earlier wait continues. */
+    void probe(Now now) {
+        if (isAwaited()) {
+            return;
+        }
         sinceNanos = now.nanos();
         awaited = history.lastLogged();
         looking.clear();
         hasLookedAgain = false;
         deadlineNanos = now.plusMillis(limitMillis());
+        gate.whenResponsive(() -> deadlineNanos = Long.MAX_VALUE);
+    }
+
+    boolean isAwaited() {
+        return deadlineNanos != Long.MAX_VALUE;
+    }
+
+    /** Whether the disk is stalled and the commits depend on it. */
+    boolean blocksCommits(Now now) {
+        return isAwaited() && now.millisSince(sinceNanos) >= limitMillis() && !commitment.commitsWithoutOwnDisk();
     }
 
     void votedForAnother(ServerId voter) {
         looking.add(voter);
-    }
-
-    /** Stops waiting because the disk has responded. */
-    void end() {
-        deadlineNanos = Long.MAX_VALUE;
     }
 
     /** The longest timeout of any follower that could elect another leader. */
@@ -87,7 +98,9 @@ final class DiskStallDetector {
         boolean isToLookAgain = wasAway && !hasLookedAgain;
         hasLookedAgain |= wasAway;
         deadlineNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));
-        if (!isToLookAgain && membership.ofCommitted().isQuorum(sid -> couldTakePart(sid, now))) {
+        boolean isTolerated = (commitment.commitsWithoutOwnDisk() || gate.isInstallingSnapshot())
+                && now.millisSince(sinceNanos) < Math.max(TOLERATED_MILLIS, limits.initMillis());
+        if (!isToLookAgain && !isTolerated && membership.ofCommitted().isQuorum(sid -> couldTakePart(sid, now))) {
             exit.because("the disk has not answered for " + now.millisSince(sinceNanos)
                     + " ms, and a quorum of the other servers has responsive disks");
         }

@@ -76,18 +76,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         this.exit = exit;
         this.lease = new LeaderLease(
                 zab.membership(), zab.limits(), zab.lateness(), zab.clock(), zab.clientService(), links, exit);
-        DiskStallDetector disk =
-                new DiskStallDetector(zab.limits(), zab.lateness(), zab.history(), zab.membership(), links, exit);
         this.commitment = new CommitTracker(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
-        this.heartbeats = new LeaderHeartbeats(
-                zab.limits(),
-                zab.lateness(),
-                zab.clock(),
-                zab.gate(),
-                links,
-                disk,
-                lease,
-                commitment::commitsWithoutOwnDisk);
+        DiskStallDetector disk = new DiskStallDetector(zab, commitment, links, exit);
+        this.heartbeats = new LeaderHeartbeats(zab.limits(), zab.lateness(), zab.clock(), links, disk, lease);
         heartbeats.establishedIn(establishedInMillis);
         this.pingRounds = new PingRounds(zab.clock(), links, heartbeats);
         this.confirmed = new LeaderConfirmationQueue(zab.history(), pingRounds);
@@ -483,9 +474,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         closeSession(sessionId);
     }
 
-    /** Without its lease, the leader holds the pings of its clients and refuses their reconnects, so their silence proves nothing. */
+    /** Without its lease or its disk, the leader holds the requests and reconnects of clients, so their silence proves nothing. */
     private void renewSessionsWithoutLease(Now now) {
-        if (!lease.isExpired(now)) {
+        if (!lease.isExpired(now) && !heartbeats.isBlockedByDisk(now)) {
             sessionsServedNanos = now.nanos();
         } else if (now.millisSince(sessionsServedNanos) >= zab.limits().tickMillis()) {
             sessionsServedNanos = now.nanos();

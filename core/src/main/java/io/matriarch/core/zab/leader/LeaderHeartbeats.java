@@ -2,70 +2,50 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
-import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.quorum.Heartbeat;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends an established leader's fast heartbeats to the learners that support them. The responses renew the {@link LeaderLease}.
  *
- * <p>Heartbeats also test the disks. The learner responds when its earlier writes are durable, and a leader whose commits depend on its own
- * disk sends one when its writes are. Such a server with a stalled disk is therefore as silent as a partitioned one. If the writes need
- * several slow fsyncs, as for a new log file, the first is enough.
- *
- * <p>Heartbeats bypass the leader's disk while the followers commit without it, as they would for a ZooKeeper leader. They also bypass it
- * during an online restore, whose snapshot keeps a healthy disk busy for far longer than followers wait. Both bypasses are bounded.
+ * <p>A learner responds when its earlier writes are durable, or when an fsync has completed. The leader sends without waiting for its own
+ * disk, so that its followers stay until {@link DiskStallDetector} decides that another leader would help.
  */
 public final class LeaderHeartbeats {
     /** The zxid field of a KEEPALIVE that reports a slowly arriving packet or a slow disk, either of which delays heartbeats (ZAB-R33). */
     public static final long RECEIVING = 1;
 
-    /** Heartbeats bypass a busy disk for this long, or for {@code initLimit} if that is longer. Then the disk counts as hung. */
-    private static final int MIN_BYPASS_MILLIS = 60_000;
-
     private final Limits limits;
     private final TimerLateness lateness;
     private final StepClock clock;
-    private final DurabilityGate gate;
     private final LearnerLinks links;
     private final DiskStallDetector disk;
     private final LeaderLease lease;
-    private final BooleanSupplier commitsWithoutDisk;
 
     private long number;
     private long nextNanos;
-    private boolean isAwaitingDisk;
 
     /** The end of the period in which all timeouts are short; null if there is no such period. */
     private @Nullable Long settledNanos;
-    /** When the snapshot installation was first seen; a leader installs one at most, and then steps down. */
-    private @Nullable Now installStart;
-    /** When a heartbeat first bypassed the writes that the disk is still busy with; null if it has responded since. */
-    private @Nullable Now bypassStart;
 
     LeaderHeartbeats(
             Limits limits,
             TimerLateness lateness,
             StepClock clock,
-            DurabilityGate gate,
             LearnerLinks links,
             DiskStallDetector disk,
-            LeaderLease lease,
-            BooleanSupplier commitsWithoutDisk) {
+            LeaderLease lease) {
         this.limits = limits;
         this.lateness = lateness;
         this.clock = clock;
-        this.gate = gate;
         this.links = links;
         this.disk = disk;
         this.lease = lease;
-        this.commitsWithoutDisk = commitsWithoutDisk;
         this.nextNanos = clock.now().nanos();
         lateness.begin();
     }
@@ -94,15 +74,12 @@ public final class LeaderHeartbeats {
             return;
         }
         lateness.timePassed(now);
-        if (now.isAtOrAfter(nextNanos) && bypassesDisk(now)) {
+        if (now.isAtOrAfter(nextNanos)) {
+            disk.probe(now);
             send();
-        } else if (now.isAtOrAfter(nextNanos) && !isAwaitingDisk) {
-            isAwaitingDisk = true;
-            disk.begin(now);
-            gate.whenResponsive(this::send);
         }
         disk.timePassed(now);
-        lease.stepDownIfExpired(now, isAwaitingDisk || bypassStart != null); // the followers may share that disk
+        lease.stepDownIfExpired(now, disk.isAwaited());
     }
 
     /** Records a looking voter, which could help to replace this leader if its disk is stalled. */
@@ -110,36 +87,13 @@ public final class LeaderHeartbeats {
         disk.votedForAnother(voter);
     }
 
-    private boolean bypassesDisk(Now now) {
-        if (gate.isInstallingSnapshot()) {
-            installStart = installStart == null ? now : installStart;
-            return isWithinBypass(now, installStart);
-        } else if (isAwaitingDisk || !commitsWithoutDisk.getAsBoolean()) {
-            return false;
-        } else if (bypassStart != null) {
-            return isWithinBypass(now, bypassStart);
-        }
-        bypassStart = now;
-        gate.whenResponsive(() -> endBypass(now));
-        return true;
-    }
-
-    private boolean isWithinBypass(Now now, Now start) {
-        return now.millisSince(start.nanos()) < Math.max(MIN_BYPASS_MILLIS, limits.initMillis());
-    }
-
-    /** The timeouts allow for the disk's latency, because the next heartbeat may have to wait for the disk. */
-    private void endBypass(Now start) {
-        bypassStart = null;
-        for (ActiveLearner learner : links.active()) {
-            learner.heartbeats.delayed(clock.now().nanos() - start.nanos());
-        }
+    /** Whether no write can commit because the leader's disk is stalled. */
+    boolean isBlockedByDisk(Now now) {
+        return disk.blocksCommits(now);
     }
 
     long deadlineNanos() {
-        // A heartbeat that already waits for the disk would be stuck behind an installation that has just started.
-        boolean isInstallNew = installStart == null && gate.isInstallingSnapshot();
-        long own = isEnabled() && (!isAwaitingDisk || isInstallNew) ? nextNanos : disk.deadlineNanos();
+        long own = isEnabled() ? Math.min(nextNanos, disk.deadlineNanos()) : Long.MAX_VALUE;
         return Math.min(own, lateness.deadlineNanos());
     }
 
@@ -148,8 +102,6 @@ public final class LeaderHeartbeats {
         long lateNanos = Math.max(0, now.nanos() - nextNanos);
         nextNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));
         lateness.postponeUntil(nextNanos);
-        isAwaitingDisk = false;
-        disk.end();
         number++;
         boolean isShort = hasShortTimeouts();
         for (ActiveLearner learner : links.active()) {
@@ -161,10 +113,7 @@ public final class LeaderHeartbeats {
         lease.renew();
     }
 
-    /**
-     * Sends the first heartbeat to a learner that has just become up to date. This one does not wait for the disk, so that the learner's
-     * timeout starts even if the leader's disk is stalled.
-     */
+    /** Sends the first heartbeat to a learner that has just become up to date, which starts its timeout. */
     void begin(ActiveLearner learner) {
         if (learner.hasShortHeartbeats) {
             number++;

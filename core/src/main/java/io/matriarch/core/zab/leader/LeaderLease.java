@@ -133,7 +133,7 @@ final class LeaderLease {
 
     /**
      * Steps down if the lease has been expired for a while, measured from when this process noticed the expiration. While the leader waits
-     * for its own disk it sends no heartbeats, so only closed connections count as evidence ({@link DiskStallDetector}).
+     * for its own disk, only closed connections count as evidence, because the followers may share that disk ({@link DiskStallDetector}).
      */
     void stepDownIfExpired(Now now, boolean isAwaitingDisk) {
         if (!now.isAtOrAfter(endNanos)) {

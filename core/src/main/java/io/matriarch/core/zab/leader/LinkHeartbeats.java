@@ -29,7 +29,7 @@ public final class LinkHeartbeats {
     private final Deque<Beat> outstanding = new ArrayDeque<>();
     private final TypicalDelay usualDelay = new TypicalDelay();
     private long worstDelayNanos;
-    /** Unlike {@code worstDelayNanos}, excludes the time for which the leader's own disk held back a heartbeat. */
+    /** Unlike {@code worstDelayNanos}, excludes the time by which the leader sent a heartbeat late. */
     private long worstRoundTripNanos;
 
     private boolean isBound;

@@ -189,6 +189,8 @@ class LeaderLeaseTest {
         List<ScriptedLearner> followers = lead(3, true);
         leader.holdStorage();
         client(followers);
+        followers.get(1).disconnects();
+        leader.learner(2).ofOursWithHeartbeats().followerInfo(1); // it waits for that disk
         leader.afterMillis(INTERVAL);
         assertThat(leader.isAwayFor(500).status().role()).isEqualTo(PeerState.LEADING);
         assertThat(leader.isAwayFor(500).status().role()).isEqualTo(PeerState.LOOKING);
