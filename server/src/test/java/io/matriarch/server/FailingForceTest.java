@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader whose disk hangs gives way and loses nothing; one whose disk fails stops with one clear line. */
+/** A leader whose disk hangs continues or steps down, and loses nothing; one whose disk fails stops with one clear line. */
 @Timeout(120)
 @VerifyTier
 class FailingForceTest {
@@ -57,14 +57,31 @@ class FailingForceTest {
     }
 
     @Test
-    void aLeaderWhoseForceHangsGivesWayAndLosesNothing() throws Exception {
+    void aLeaderWhoseFsyncHangsKeepsCommitting_andLosesNothing() throws Exception {
         startAll();
-        givesWay(nextLeader(), () -> {});
+        long old = nextLeader();
+        int writes = 0;
+        try (BlockingClient client = new BlockingClient(server(old).clientPort(), SESSION_MILLIS)) {
+            disk(old).hold();
+            create(client, "/hanging");
+            disk(old).awaitForce();
+            // Several times the heartbeat timeout.
+            for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3); System.nanoTime() < end; writes++) {
+                create(client, "/hanging/" + writes);
+            }
+        }
+        assertThat(leaders).isEmpty();
+
+        disk(old).letGo();
+        server(old).kill();
+        try (BlockingClient other = new BlockingClient(server(nextLeader()).clientPort(), SESSION_MILLIS)) {
+            other.ask(new Request.Exists("/hanging/" + (writes - 1), false));
+        }
     }
 
     /** Who is up to date was told to wait for long, and nobody else can be synchronized before the leader's disk answers. */
     @Test
-    void aLeaderWhoseForceHangsBeforeAnybodyElseIsUpToDateGivesWayToo() throws Exception {
+    void aLeaderWhoseForceHangsBeforeAnybodyElseIsUpToDateGivesWay() throws Exception {
         members = members();
         start(1);
         start(2);
