@@ -24,7 +24,7 @@ public enum Overload {
     /** Connections that were refused for lack of memory. */
     CONNECTIONS_FULL,
 
-    /** Connections that were closed because a request had waited for the session timeout, or a third of it without a quorum. */
+    /** Connections that were closed because a request had waited for the session timeout, or too long for a quorum. */
     DEADLINE_EXCEEDED,
     /** Connections that were closed to free the memory of their requests, responses, events or watches. */
     CLIENT_EVICTED,

@@ -18,6 +18,9 @@ public final class ConnectionTimeouts {
     private static final int SCANS_PER_TICK = 4;
     private static final int LOGGED_WAIT_MILLIS = 1000;
 
+    /** The longest pause of ZooKeeper's client before it reconnects. Holding a connection for longer costs more than it can save. */
+    private static final int RECONNECT_MILLIS = 2000;
+
     private final ClientServiceConfig config;
     private final ServingState serving;
     private final ClientConnections connections;
@@ -25,6 +28,8 @@ public final class ConnectionTimeouts {
     private final OverloadLog overload;
     private final EffectSink out;
     private long nextScanNanos;
+    /** The last scan at which this server had a quorum or answered reads; null before the first. */
+    private @Nullable Now lastAvailable;
 
     /** The times from which the timeouts of one connection run. */
     public static final class Timers {
@@ -97,6 +102,9 @@ public final class ConnectionTimeouts {
     public void scan(Now now) {
         noteEndOfLease(now);
         scheduleScan(now);
+        if (serving.hasQuorum() || serving.allowsHeldReads(now)) {
+            lastAvailable = now;
+        }
         for (ClientConnection link : connections.copy()) {
             link.requests().trim();
             link.output().trim();
@@ -189,11 +197,16 @@ public final class ConnectionTimeouts {
             return null;
         }
         if (!isServed) {
-            return now.millisSince(timers.heldSinceNanos) > link.timeoutMillis() / 3
-                    ? "this server is not serving"
-                    : null;
+            return now.millisSince(timers.heldSinceNanos) > holdMillis(now, link) ? "this server is not serving" : null;
         }
         boolean isSilent = !isUnread(link) && now.millisSince(timers.lastHeardNanos) > link.timeoutMillis();
         return isSilent ? "no request received within the session timeout" : null;
+    }
+
+    /** Returns how long a connection may be held before its client has to try another server (ADR 5). */
+    private int holdMillis(Now now, ClientConnection link) {
+        int thirdMillis = link.timeoutMillis() / 3;
+        boolean wasAvailable = lastAvailable != null && now.millisSince(lastAvailable.nanos()) <= RECONNECT_MILLIS;
+        return wasAvailable ? thirdMillis : Math.min(thirdMillis, RECONNECT_MILLIS);
     }
 }

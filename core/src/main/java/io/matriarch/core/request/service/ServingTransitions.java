@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Starts and stops serving, and decides which connections and requests survive a change of leader.
  *
  * <p>Deviation: ZooKeeper closes every client connection when it loses the leader. Matriarch keeps a connection open unless its handshake
- * was forwarded. Incoming requests are held until this server serves again. After a third of the session timeout the connection is closed,
- * so that the client, which gives up after two thirds, has time to move to another server. This is safe for three reasons. Nothing is
- * forwarded in the meantime, and only {@link #allowHeldReads} lets a request be answered. Watch events stay in order as missed transactions are applied. A connection is closed if its
- * session turns out to have ended or to have written through another server.
+ * was forwarded. Incoming requests are held until this server serves again. If that takes too long, {@code ConnectionTimeouts} closes the
+ * connection, so that the client moves to another server. This is safe for three reasons. Nothing is forwarded in the meantime, and only
+ * {@link #allowHeldReads} lets a request be answered. Watch events stay in order as missed transactions are applied. A connection is closed
+ * if its session turns out to have ended or to have written through another server.
  *
  * <p>A forwarded request without an outcome is in doubt until a different server becomes leader. At that point it is either among the
  * missed transactions and is answered, or it is forwarded again. The retry is safe because a proposal missing from a new leader's history
