@@ -5,6 +5,8 @@ import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an up-to-date learner: UPTODATE has been sent, and it receives the broadcast (ZAB-R6). */
@@ -40,10 +42,11 @@ final class ActiveLearner implements LearnerState {
     /** The history's applied bytes minus the feed's sent bytes when the feed was last seen empty, or first seen; null before that. */
     private @Nullable Long feedOffsetBytes;
 
-    /** The proposal whose acknowledgment is being timed, and when it was seen to be written. */
-    private Zxid timed = Zxid.NONE;
+    /** The last proposal that had reached the socket at one check. */
+    private record Written(Zxid zxid, long nanos) {}
 
-    private long timedNanos;
+    /** Oldest first, and only those without an acknowledgment. The socket's buffers limit their number. */
+    private final Deque<Written> unacknowledged = new ArrayDeque<>();
 
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
 
@@ -65,9 +68,10 @@ final class ActiveLearner implements LearnerState {
 
     /** Called regularly, as the basis of {@link #unsentBytes} and {@link #ackDelayMillis}. */
     void checkFeed(Now now, History history) {
-        if (link.isObserver || !timed.isAfter(ackedThrough)) {
-            timed = link.feed.written();
-            timedNanos = now.nanos();
+        unacknowledged.removeIf(written -> !written.zxid.isAfter(ackedThrough));
+        Zxid timed = unacknowledged.isEmpty() ? ackedThrough : unacknowledged.getLast().zxid;
+        if (!link.isObserver && link.feed.written().isAfter(timed)) {
+            unacknowledged.addLast(new Written(link.feed.written(), now.nanos()));
         }
         if (feedOffsetBytes == null || link.feed.queued() == 0) {
             feedOffsetBytes = history.appliedBytes() - link.feed.sentBytes();
@@ -81,7 +85,7 @@ final class ActiveLearner implements LearnerState {
 
     /** A lower bound of the time that a follower takes to acknowledge a proposal, without the time in the feed. */
     long ackDelayMillis(Now now) {
-        return now.millisSince(timedNanos);
+        return unacknowledged.isEmpty() ? 0 : now.millisSince(unacknowledged.getFirst().nanos);
     }
 
     /** Restarts the timer for an outstanding acknowledgment. */

@@ -57,6 +57,22 @@ class ReplicationLagTest {
         assertThat(slow.got().contains("CLOSED")).isEqualTo(kind.isFollower());
     }
 
+    @Test
+    void r36_theAckOfAnEarlierProposalDoesNotRestartTheTimeOfALaterOne() {
+        ScriptedLearner slow = leader.join(Kind.FOLLOWER);
+        leader.write(1, 100);
+        Zxid earlier = leader.committed();
+        leader.pass(TICK, slow);
+        leader.write(1, 100);
+        leader.pass((SYNC_LIMIT - 2) * TICK, slow);
+
+        leader.pass(2 * TICK, slow.ack(earlier));
+        assertThat(slow.got()).doesNotContain("CLOSED");
+        leader.pass(TICK, slow);
+
+        assertThat(slow.got()).contains("CLOSED");
+    }
+
     @ParameterizedTest
     @EnumSource
     void r36_aMemberThatLacksMoreThanASnapshotIsDisconnected_howeverSlowlyTheLagGrew(Kind kind) {
