@@ -75,7 +75,7 @@ final class Following implements Role {
             zab.clientService().handOver(zab.now(), reason);
         } else {
             zab.clientService().suspend(zab.now(), reason);
-            learner.earlyExitUntilNanos().ifPresent(zab.clientService()::allowHeldReads);
+            learner.earlyExitUntilNanos().ifPresent(until -> zab.clientService().allowHeldReads(zab.now(), until));
         }
     }
 

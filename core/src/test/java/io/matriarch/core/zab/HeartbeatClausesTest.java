@@ -518,6 +518,7 @@ class HeartbeatClausesTest {
         assertThat(client.answers()).containsExactly("1 0");
         leader.afterMillis(HEARTBEAT.minMillis() + 2 * INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(client.answers()).containsExactly("1 0");
     }
 
     @Test
@@ -527,6 +528,45 @@ class HeartbeatClausesTest {
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         leader.afterMillis(3 * INTERVAL);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    /** A ZooKeeper leader answers reads for syncLimit after the last packets of a quorum. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderThatStepsDownForMissingHeartbeatsAnswersReadsUntilSyncLimit(boolean isOneDisconnected) {
+        leader.with(new HeartbeatConfig(100, 100));
+        List<ScriptedLearner> followers = led();
+        ScriptedClient client = client(followers);
+        Request read = new Request.Exists("/", false);
+        if (isOneDisconnected) {
+            followers.get(0).disconnects();
+        }
+        leader.afterMillis(100);
+        client.asks(1, read);
+        assertThat(client.answers()).isEmpty();
+
+        leader.afterMillis(150);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(client.answers()).containsExactly("1 0");
+
+        leader.afterMillis(PeerFixture.SYNC_LIMIT * PeerFixture.TICK - 251);
+        client.asks(2, read);
+        leader.afterMillis(1);
+        client.asks(3, read);
+        assertThat(client.answers()).containsExactly("1 0", "2 0");
+    }
+
+    @Test
+    void aFormerLeaderAnswersNoSyncAndNoReadAfterIt() {
+        leader.with(new HeartbeatConfig(100, 100));
+        ScriptedClient client = client(led());
+        Request read = new Request.Exists("/", false);
+        leader.afterMillis(100);
+        client.asks(1, read).asks(2, new Request.Sync("/")).asks(3, read);
+
+        leader.afterMillis(150);
+
+        assertThat(client.answers()).containsExactly("1 0");
     }
 
     /** A disk that serves several servers stalls them all; that is no reason to elect another leader. */

@@ -210,8 +210,8 @@ public final class ClientService {
      * Answers the plain reads and pings of held connections from the current tree, until {@code untilNanos} or {@link #endReadOnly}. The
      * connections are still closed after a third of their session timeout, so that their clients move.
      */
-    public void allowHeldReads(long untilNanos) {
-        transitions.allowHeldReads(untilNanos);
+    public void allowHeldReads(Now now, long untilNanos) {
+        transitions.allowHeldReads(now, untilNanos);
     }
 
     /**

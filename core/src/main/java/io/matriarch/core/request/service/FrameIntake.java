@@ -66,9 +66,12 @@ final class FrameIntake {
     }
 
     private boolean mayProceed(Now now, ClientConnection link, Bytes frame) {
-        boolean isServed = serving.serves(now, link)
+        return isServed(now, link, frame) && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
+    }
+
+    private boolean isServed(Now now, ClientConnection link, Bytes frame) {
+        return serving.serves(now, link)
                 || (serving.allowsHeldReads(now) && RequestPipeline.needsNoLeader(link, frame));
-        return isServed && !link.requests().hasHeld() && !link.isOutputBlocked() && mayTake(link);
     }
 
     private static boolean mayTake(ClientConnection link) {
@@ -117,7 +120,9 @@ final class FrameIntake {
         if (serving.serves(now, link)) {
             responder.answerDue(now, link);
         }
-        while (serving.serves(now, link) && link.requests().hasHeld() && !link.isOutputBlocked()) {
+        while (link.requests().hasHeld()
+                && isServed(now, link, link.requests().firstHeld())
+                && !link.isOutputBlocked()) {
             if (link.isClosing()) {
                 link.requests().dropHeld();
                 return;

@@ -141,8 +141,10 @@ final class ServingTransitions {
         }
     }
 
-    void allowHeldReads(long untilNanos) {
+    void allowHeldReads(Now now, long untilNanos) {
         serving.allowHeldReads(untilNanos);
+        intake.takeAllHeld(now);
+        memory.enforce(now);
     }
 
     void serveReadOnly(Now now) {

@@ -25,6 +25,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.SessionTouch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,6 +209,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     boolean isLeaseExpired() {
         return lease.isExpired(zab.now());
+    }
+
+    OptionalLong earlyExitUntilNanos() {
+        return lease.earlyExitUntilNanos();
     }
 
     Succession succession() {

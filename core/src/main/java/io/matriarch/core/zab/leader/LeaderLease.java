@@ -9,6 +9,7 @@ import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -35,6 +36,7 @@ final class LeaderLease {
     private boolean isExpired;
     private long expiredNanos;
     private long renewedFor;
+    private OptionalLong earlyExitUntilNanos = OptionalLong.empty();
 
     LeaderLease(
             Membership membership,
@@ -154,11 +156,19 @@ final class LeaderLease {
         if (!isQuorumThere && millis >= heartbeat.minMillis()) {
             exit.because("fewer than a quorum of servers are connected");
         } else if (!isAwaitingDisk
+                && !exit.isDue()
                 && millis >= mostMillis
                 && links.isQuorumWith(follower -> follower.hasShortHeartbeats)
                 && !isQuorumDelayed(now, mostMillis)) {
             exit.because("no quorum of servers has answered heartbeats for more than " + millis + " ms");
+            long syncNanos = limits.syncMillis() * 1_000_000L;
+            earlyExitUntilNanos = OptionalLong.of(endNanos(follower -> follower.link.lastHeardNanos + syncNanos));
         }
+    }
+
+    /** If only the heartbeat responses are missing, returns the time until which a ZooKeeper leader would continue to serve. */
+    OptionalLong earlyExitUntilNanos() {
+        return earlyExitUntilNanos;
     }
 
     /** Whether a quorum still follows, although slow packets delay the heartbeats of some of its members (ZAB-R33). */

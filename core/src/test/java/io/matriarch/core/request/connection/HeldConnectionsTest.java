@@ -33,7 +33,8 @@ class HeldConnectionsTest {
     @Test
     void theTwoSecondsStartWhenTheReadsStop() {
         loseLeader();
-        host.server.clientService.allowHeldReads(host.server.now().plusMillis(4_000));
+        host.server.clientService.allowHeldReads(
+                host.server.now(), host.server.now().plusMillis(4_000));
 
         assertClosedBetween(5_400, 6_600);
     }
@@ -41,7 +42,8 @@ class HeldConnectionsTest {
     @Test
     void aServerThatAnswersReadsClosesAfterAThirdOfTheSessionTimeout() {
         loseLeader();
-        host.server.clientService.allowHeldReads(host.server.now().plusMillis(Senders.TIMEOUT_MILLIS));
+        host.server.clientService.allowHeldReads(
+                host.server.now(), host.server.now().plusMillis(Senders.TIMEOUT_MILLIS));
 
         assertClosedBetween(10_000, 10_600);
     }
