@@ -185,6 +185,12 @@ public final class NameLookup {
         return member == null ? literal(host) : member.address;
     }
 
+    /** Whether the first lookup of a member's host is still in flight. */
+    @Internal
+    public boolean isResolvingNewMember() {
+        return members.values().stream().anyMatch(member -> member.address == null && !member.isFailing);
+    }
+
     /** Returns the last known reverse DNS name of a member's address, or null. Checks it in the background. */
     @Internal
     public @Nullable String knownName(InetAddress address) {

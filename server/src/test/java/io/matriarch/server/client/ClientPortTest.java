@@ -63,6 +63,7 @@ class ClientPortTest {
     private final NameLookup names = new NameLookup(transport.loop());
     private final RecordedEvents events = new RecordedEvents();
     private final LinkTable links = new LinkTable();
+    private volatile CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
     private ClientPort clients;
     private int port;
 
@@ -93,9 +94,14 @@ class ClientPortTest {
         }
     }
 
-    private static ClientPort.Answers answers(ServerFigures figures) {
+    private ClientPort.Answers answers(ServerFigures figures) {
         Measured measured = new Measured();
         return new ClientPort.Answers() {
+            @Override
+            public CompletableFuture<Void> whenStarted() {
+                return started;
+            }
+
             @Override
             public ServerFigures figures() {
                 return figures;
@@ -231,6 +237,22 @@ class ClientPortTest {
             events.next(Event.ClientLinkUp.class);
             assertThat(events.next(Event.LinkDown.class).reason()).startsWith("sent a frame of -1 bytes;");
             assertThat(caller.readAll()).isEmpty();
+        }
+    }
+
+    @Test
+    void onlyRuokWaitsForTheStart_alsoIfTheCallerHasClosedItsOutput() throws Exception {
+        started = new CompletableFuture<>();
+        try (Caller caller = new Caller(port)) {
+            caller.out.write("ruok".getBytes(StandardCharsets.US_ASCII));
+            caller.out.flush();
+            caller.socket.shutdownOutput();
+            assertThat(ask("stat")).contains("not currently serving");
+            assertThat(caller.in.available()).isZero();
+
+            transport.loop().execute(() -> started.complete(null));
+
+            assertThat(caller.readAll()).asString(StandardCharsets.US_ASCII).isEqualTo("imok");
         }
     }
 

@@ -78,6 +78,23 @@ class LastKnownAddressTest {
     }
 
     @Test
+    void newMember_isBeingResolvedUntilItsFirstLookupEnds() throws Exception {
+        dns.silence();
+        onLoop(() -> names.refresh(HOST));
+        assertThat(isResolvingNewMember()).isFalse();
+
+        onLoop(() -> names.setMembers(List.of(HOST, "unknown.example"), events::trace));
+        assertThat(isResolvingNewMember()).isTrue();
+
+        dns.resume();
+        await().until(() -> !isResolvingNewMember());
+    }
+
+    private boolean isResolvingNewMember() throws Exception {
+        return transport.loop().submit(names::isResolvingNewMember).get();
+    }
+
+    @Test
     void callersBeyondTheLimit_stillReceiveAKnownAddress() {
         dns.silence();
         BlockingQueue<String> member = new LinkedBlockingQueue<>();

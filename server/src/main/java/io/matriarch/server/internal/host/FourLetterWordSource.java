@@ -26,6 +26,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
     private final @Nullable ElectionJournal journal;
     private final PeerCommand peerCommand;
     private final MetricsCollector collector;
+    private final RuokDelay ruokDelay;
 
     /**
      * Creates the adapter.
@@ -42,7 +43,9 @@ final class FourLetterWordSource implements ClientPort.Answers {
             ServerMetrics metrics,
             ServerWarnings warnings,
             TlsKeys keys,
+            RuokDelay ruokDelay,
             Executor eventLoop) {
+        this.ruokDelay = ruokDelay;
         this.core = core;
         this.fsyncs = fsyncs;
         this.proposalSizes = metrics.disk().proposals();
@@ -56,6 +59,11 @@ final class FourLetterWordSource implements ClientPort.Answers {
     @Override
     public void step(String cause, Runnable work) {
         core.steps().measure(cause, work);
+    }
+
+    @Override
+    public CompletableFuture<Void> whenStarted() {
+        return ruokDelay.whenOver();
     }
 
     @Override

@@ -96,6 +96,7 @@ public final class ServerHost implements CoreLoop.Owner {
     private final DiskSpaceMonitor diskSpace;
     private final HeapMonitor heap;
     private final LinkTable links = new LinkTable();
+    private final RuokDelay ruokDelay;
     private final ClientPort clientPort;
     private final AdminServerAdapter admin;
     private final AddressBook book;
@@ -153,8 +154,18 @@ public final class ServerHost implements CoreLoop.Owner {
                 metrics.disk(),
                 event -> post(() -> stored(event)));
         this.journal = config.isStandalone() ? null : electionJournal(traces);
+        this.ruokDelay = new RuokDelay(transport.loop());
         FourLetterWordSource answers = new FourLetterWordSource(
-                config, coreLoop, storage.fsyncLatencies(), transfers, journal, metrics, warnings, keys, this::post);
+                config,
+                coreLoop,
+                storage.fsyncLatencies(),
+                transfers,
+                journal,
+                metrics,
+                warnings,
+                keys,
+                ruokDelay,
+                this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
         this.book = new AddressBook(config.self(), config.members());
         if (pending != null) {
@@ -299,6 +310,7 @@ public final class ServerHost implements CoreLoop.Owner {
         };
         EffectHandler handler = new EffectHandler(links, coreLoop, this::onHaltEffect, onMembers, operators, ensemble);
         coreLoop.begin(peer, handler, storage, this);
+        ruokDelay.poll(() -> RuokDelay.Progress.of(peer.status(), names.isResolvingNewMember()));
         if (waiting != null) {
             waiting.begin();
         }

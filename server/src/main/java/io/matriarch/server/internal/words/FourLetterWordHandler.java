@@ -72,6 +72,10 @@ final class FourLetterWordHandler {
             caller.respond(words.setTraceMask(TraceMaskCommand.mask(received)));
             return;
         }
+        if (word.equals("ruok") && !source.whenStarted().isDone()) {
+            source.whenStarted().thenRun(() -> answer(word, Bytes.EMPTY, caller));
+            return;
+        }
         if (word.equals(FourLetterWords.JOURNAL)) {
             source.journal().thenAcceptAsync(caller::respond, loop);
             return;

@@ -1,6 +1,7 @@
 package io.matriarch.server.internal.words;
 
 import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.server.internal.Internal;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.server.metrics.StatusSnapshot;
 import io.matriarch.wire.ServerId;
@@ -12,6 +13,12 @@ public interface WordSource {
     /** Runs {@code work} as one measured step of the event loop. {@code cause} names it in the log if it is slow. */
     default void step(String cause, Runnable work) {
         work.run();
+    }
+
+    /** Completes on the event loop when {@code ruok} may be answered. */
+    @Internal
+    default CompletableFuture<Void> whenStarted() {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Takes a snapshot of the server's status. */

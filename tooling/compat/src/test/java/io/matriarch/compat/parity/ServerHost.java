@@ -116,8 +116,10 @@ final class ServerHost {
         process.startWithWrapper(wrapper);
         startNanos = System.nanoTime();
         resources.follow(process.pid());
-        startup = Background.run(() ->
-                Await.isTrueWithin(STARTUP_TIMEOUT, STARTUP_POLL_INTERVAL, () -> !process.isAlive() || answersRuok()));
+        startup = Background.run(() -> Await.isTrueWithin(
+                STARTUP_TIMEOUT,
+                STARTUP_POLL_INTERVAL,
+                () -> !process.isAlive() || !send("srvr").isEmpty()));
         enter(State.RUNNING, "started");
     }
 
