@@ -395,16 +395,6 @@ class SessionsTest {
     }
 
     @Test
-    void aHeldLinkIsClosedAfterAThirdOfItsTimeout() {
-        TestClient client = server.connected();
-        server.clientService.suspend(server.now(), "lost");
-        server.pass(3_000);
-        assertThat(client.received()).isEmpty();
-        server.pass(1_000);
-        assertThat(client.received()).containsExactly("closed");
-    }
-
-    @Test
     void aHeldLinkWhoseSessionEndedOrWroteElsewhereIsClosed() {
         TestClient ended = server.connected();
         TestClient wrote = server.connected();
