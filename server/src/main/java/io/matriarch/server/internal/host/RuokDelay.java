@@ -1,9 +1,11 @@
 package io.matriarch.server.internal.host;
 
 import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.port.TraceEvent;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -38,12 +40,14 @@ final class RuokDelay {
     }
 
     private final EventLoop loop;
+    private final Consumer<TraceEvent> log;
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private int totalMillis;
     private int idleMillis;
 
-    RuokDelay(EventLoop loop) {
+    RuokDelay(EventLoop loop, Consumer<TraceEvent> log) {
         this.loop = loop;
+        this.log = log;
     }
 
     /** Completes on the event loop when {@code ruok} may be answered. */
@@ -59,8 +63,14 @@ final class RuokDelay {
         totalMillis += POLL_MILLIS;
         if (current == Progress.DONE || idleMillis > IDLE_MILLIS || totalMillis > MAX_MILLIS) {
             over.complete(null);
-        } else {
-            loop.schedule(() -> poll(progress), POLL_MILLIS, TimeUnit.MILLISECONDS);
+            return;
         }
+        if (totalMillis == IDLE_MILLIS + POLL_MILLIS) {
+            log.accept(new TraceEvent.Notice(
+                    TraceEvent.Topic.STORAGE,
+                    "this server started without data, and delays its response to ruok until it has a copy, for at most "
+                            + MAX_MILLIS / 1000 + " s"));
+        }
+        loop.schedule(() -> poll(progress), POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

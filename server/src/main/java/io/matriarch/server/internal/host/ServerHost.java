@@ -154,7 +154,7 @@ public final class ServerHost implements CoreLoop.Owner {
                 metrics.disk(),
                 event -> post(() -> stored(event)));
         this.journal = config.isStandalone() ? null : electionJournal(traces);
-        this.ruokDelay = new RuokDelay(transport.loop());
+        this.ruokDelay = new RuokDelay(transport.loop(), traces::trace);
         FourLetterWordSource answers = new FourLetterWordSource(
                 config,
                 coreLoop,

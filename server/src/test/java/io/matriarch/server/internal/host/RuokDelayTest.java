@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.internal.host.RuokDelay.Progress;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The length of the delay, in virtual time. */
 class RuokDelayTest {
+    private final List<String> log = new ArrayList<>();
     private int millis;
 
     @ParameterizedTest
@@ -24,7 +27,7 @@ class RuokDelayTest {
             Progress first, int changeMillis, Progress then, int expectedMillis) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        RuokDelay delay = new RuokDelay(channel.eventLoop());
+        RuokDelay delay = new RuokDelay(channel.eventLoop(), event -> log.add(event.sentence()));
 
         delay.poll(() -> millis < changeMillis ? first : then);
         while (!delay.whenOver().isDone() && millis < 20_000) {
@@ -34,5 +37,6 @@ class RuokDelayTest {
         }
 
         assertThat(millis).isEqualTo(expectedMillis);
+        assertThat(log).hasSize(expectedMillis > 1000 ? 1 : 0).allMatch(line -> line.contains("ruok"));
     }
 }
