@@ -58,7 +58,7 @@ final class Election {
     /** True from {@code Leading} until {@code SteppedDown} has been handled. Guarded by {@code this}. */
     private boolean isLeading;
 
-    /** True from {@code Leading} until the listeners have returned from {@code SteppedDown}. Guarded by {@code this}. */
+    /** True from {@code Leading} or the first call until the listeners have returned from {@code SteppedDown}. Guarded by {@code this}. */
     private boolean owesSteppedDown;
 
     /** The leadership that is about to end, and admits no new calls. */
@@ -314,6 +314,7 @@ final class Election {
             }
             call = Call.begin(visible);
             calls.put(call, own);
+            owesSteppedDown = true; // Leading may still be queued
             if (isLate) {
                 lateCalls.add(call);
             }

@@ -187,6 +187,29 @@ class LifecycleTest extends ApplicationFixture {
         assertThat(journal.entries()).containsExactly("entered", "returned", "closing", "destroyed");
     }
 
+    /** Delays the event {@code Leading} until the application closes. */
+    static class SlowOnConnected {
+        @Autowired
+        SlowListener listener;
+
+        @EventListener
+        void on(CandidacyEvent.Connected event) {
+            ApplicationFixture.eventually(
+                    () -> assertThat(listener.isWaitingInTheStarter()).isTrue());
+        }
+    }
+
+    @Test
+    void guardedMethodThatClosesTheApplication_stepsDownFirstEvenIfLeadingIsStillQueued() throws Exception {
+        ConfigurableApplicationContext context =
+                runLeader(application(Guarded.class, SlowListener.class, SlowOnConnected.class, Resource.class));
+        SlowListener listener = context.getBean(SlowListener.class);
+
+        context.getBean(Guarded.class).run(() -> listener.close(context));
+
+        assertThat(journal.entries()).containsExactly("entered", "returned", "closing", "destroyed");
+    }
+
     static class HangsOnSteppedDown {
         @Autowired
         Journal journal;
