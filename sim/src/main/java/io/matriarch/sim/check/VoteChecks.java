@@ -190,6 +190,7 @@ public final class VoteChecks {
         Notification said = heard.get(from);
         if (said != null && said.state() != PeerState.OBSERVING) {
             counted.put(from, said);
+            heardSinceLooking.add(from); // the vote may have arrived just before the election (ELECTION-F15)
         }
         suffrage.counts(word);
     }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -49,6 +52,31 @@ class VoteChecksTest {
     void whatAnApacheServerTellsAStrangerMayBeRepeated() {
         observed.server(2).respondedToNonVoter(FOR_SERVER_3);
         assertThatCode(this::isRepeatedByServer1).doesNotThrowAnyException();
+    }
+
+    /** ELECTION-F15: such a voter has taken part in the election, so its leader may wait for it. */
+    @Test
+    void aVoterWhoseEarlyVoteWasCountedIsNotAbsent() {
+        ServerChecks leader = observed.server(3);
+        ServerId one = new ServerId(1);
+        ServerId two = new ServerId(2);
+        TraceEvent.Vote vote = new TraceEvent.Vote(2, FOR_SERVER_3.zxid(), FOR_SERVER_3.leader(), 5);
+        leader.beforeStep(new Event.NotificationReceived(one, FOR_SERVER_3), 0);
+        Stream.of(
+                        new TraceEvent.RoleChanged(PeerState.FOLLOWING, PeerState.LOOKING, "lost"),
+                        new TraceEvent.ElectionStarted(5, vote, "lost"),
+                        new TraceEvent.VoteReceived(one, PeerState.LOOKING, vote),
+                        new TraceEvent.LeaderDecided(vote, PeerState.LEADING, TraceEvent.DecisionRule.WAIT_OVER, 0),
+                        new TraceEvent.RoleChanged(PeerState.LOOKING, PeerState.LEADING, "elected"))
+                .forEach(event -> leader.emitted(new Effect.Trace(event), 0));
+        Notification forServer2 =
+                new Notification(PeerState.LOOKING, two, Zxid.of(2, 8), 5, 2, Notification.VERSION, "");
+        leader.beforeStep(new Event.NotificationReceived(two, forServer2), 0);
+        DataTree tree = new DataTree();
+        leader.stepped(PeerState.LEADING, false, tree, 0);
+
+        assertThatCode(() -> leader.stepped(PeerState.LEADING, false, tree, 1_000_000_000))
+                .doesNotThrowAnyException();
     }
 
     @Test
