@@ -98,6 +98,26 @@ class SlowLinkClausesTest {
         assertThat(client.answers()).containsExactly("1 0");
     }
 
+    /** The followers may have elected another leader since they sent it. */
+    @Test
+    void r33_aReportThatArrivedDuringAPauseOfTheLeaderAllowsNoRead() {
+        List<ScriptedLearner> followers = led();
+        ScriptedClient client = leader.client().connects(4000);
+        followers.forEach(each -> each.ack(Zxid.of(1, 1)));
+        leader.isUnawareFor(HEARTBEAT.maxMillis());
+        followers.get(0).sends(PacketType.KEEPALIVE, RECEIVING, null);
+        leader.afterMillis(25);
+        client.asks(1, new Request.Exists("/", false));
+        assertThat(client.answers()).isEmpty();
+
+        for (int i = 0; i < 6; i++) {
+            followers.get(0).sends(PacketType.KEEPALIVE, RECEIVING, null);
+            leader.afterMillis(25);
+        }
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(client.answers()).containsExactly("1 0");
+    }
+
     @Test
     void r33_noSessionExpiresWhileTheLeaderCannotServeIt() {
         List<ScriptedLearner> followers = led();

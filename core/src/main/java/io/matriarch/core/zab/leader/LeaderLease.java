@@ -36,6 +36,11 @@ final class LeaderLease {
     private boolean isExpired;
     private long expiredNanos;
     private long renewedFor;
+    /** The time of the last {@link #renew}, which each heartbeat calls. A long gap shows a pause of this process. */
+    private long renewedNanos;
+    /** A slow packet that was seen before this time may have arrived during such a pause, and its sender may have left since. */
+    private long caughtUpNanos;
+
     private OptionalLong earlyExitUntilNanos = OptionalLong.empty();
 
     LeaderLease(
@@ -53,11 +58,18 @@ final class LeaderLease {
         this.clientService = clientService;
         this.links = links;
         this.exit = exit;
+        this.renewedNanos = clock.now().nanos();
+        this.caughtUpNanos = renewedNanos;
     }
 
     /** Recomputes the lease after a change in the connections, the heartbeat responses or the voters. */
     void renew() {
         if (limits.heartbeat().isEnabled()) {
+            int minMillis = limits.heartbeat().minMillis();
+            if (clock.now().isAtOrAfter(LinkHeartbeats.boundAfter(renewedNanos, minMillis))) {
+                caughtUpNanos = clock.now().plusMillis(minMillis);
+            }
+            renewedNanos = clock.now().nanos();
             endNanos = endNanos(this::boundNanos);
             clientService.serveUntil(clock.now(), endNanos(this::heardUntilNanos));
         }
@@ -108,7 +120,7 @@ final class LeaderLease {
     /** Like {@link #boundNanos}, but a slow packet counts like the response to a heartbeat with the shortest timeout. */
     private long heardUntilNanos(ActiveLearner follower) {
         long bound = boundNanos(follower);
-        if (follower.slowPacketAt == null) {
+        if (follower.slowPacketAt == null || !follower.slowPacketAt.isAtOrAfter(caughtUpNanos)) {
             return bound;
         }
         long heard = LinkHeartbeats.boundAfter(
