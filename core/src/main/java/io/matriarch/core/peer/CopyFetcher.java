@@ -64,6 +64,11 @@ final class CopyFetcher {
         }
     }
 
+    /** Whether {@code source} has begun to send a copy that is not installed yet. */
+    boolean isArrivingFrom(ServerId source) {
+        return attempt != null && attempt.incoming != null && attempt.source.equals(source);
+    }
+
     /** Cancels an attempt that has not started. */
     void cancelPlan() {
         startNanos = Long.MAX_VALUE;

@@ -199,7 +199,7 @@ final class Looking implements Role {
             next = new Next.Become(
                     following, "joined server " + following.zabRole().learnerMaster());
         }
-        if (decision == null && voting.ownVote.equals(Vote.OF_EMPTY_VOTER)) {
+        if (decision == null ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER) : copy.isArrivingFrom(decision.leader())) {
             advanceCopy();
         } else {
             copy.cancelPlan();
@@ -208,8 +208,8 @@ final class Looking implements Role {
     }
 
     /**
-     * Starts or installs a provisional copy. Called only while this server neither votes nor joins a leader, so that no election or leader
-     * sees its history change. A copy that has started continues meanwhile, because that election can fail.
+     * Starts or installs a provisional copy. Called only while no election waits for this server's vote and no leader has its connection,
+     * so that neither sees its history change. A copy that has started continues meanwhile, because that election can fail.
      */
     private void advanceCopy() {
         IncomingCopy complete = copy.takeComplete();
@@ -428,6 +428,10 @@ final class Looking implements Role {
                     zab, election, decision, attempt.settledElsewhere(), earlyLearners, attempt.agreedNanos(zab.now()));
             attempt.unheardVoters().forEach(leading.zabRole()::unheard);
             next = new Next.Become(leading, "elected in round " + decision.round());
+        } else if (copy.isArrivingFrom(decision.leader())) {
+            // Joining would start the same transfer again, and the leader may have the only copy.
+            abandonConnector("the vote changed");
+            earlyConnection.end("this server copies the leader's data first");
         } else if (connector == null || !connector.leader().equals(decision.leader())) {
             abandonConnector("the vote changed");
             connector = earlyConnection.connectTo(decision.leader());

@@ -19,6 +19,7 @@ import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.election.RepairMessage;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +164,62 @@ class ProvisionalCopyTest {
 
         assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
         assertThat(wiped.effects(Effect.SendRepair.class)).isEmpty();
+    }
+
+    /** Starts a copy from the holder, and returns the responses that are still in the network. */
+    private List<RepairMessage> startCopy() {
+        List<RepairMessage> inFlight = new ArrayList<>();
+        holder.with(ReplicationConfig.DEFAULT.withPieceBytes(1));
+        exchange(
+                message -> {
+                    boolean passes = message instanceof CopyMessage.Request
+                            || (message instanceof CopyMessage.Piece piece && piece.index() == 0);
+                    if (!passes) {
+                        inFlight.add(message);
+                    }
+                    return passes;
+                },
+                wiped,
+                holder);
+        return inFlight;
+    }
+
+    @Test
+    void aCopyFromTheElectedLeaderIsFinishedBeforeJoiningIt() {
+        List<RepairMessage> inFlight = startCopy();
+        PeerFixture two = new PeerFixture(2, 3);
+        exchange(wiped, two, holder);
+        assertThat(wiped.traced(TraceEvent.LeaderDecided.class)).isNotEmpty();
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isEmpty();
+
+        inFlight.forEach(piece -> wiped.step(new Event.RepairReceived(new ServerId(1), piece)));
+        exchange(wiped, two, holder);
+
+        assertThat(wiped.effects(Effect.AbandonSnapshot.class)).isEmpty();
+        assertThat(wiped.status().lastLogged()).isEqualTo(LAST);
+        assertThat(votes(wiped)).isTrue();
+    }
+
+    @Test
+    void aCopyFromTheLeaderThatStallsDoesNotPreventJoiningIt() {
+        startCopy();
+        HistoryClaim claim = Claims.to(wiped, ALL, LAST);
+        wiped.claims(1, PeerState.LEADING, 1, LAST, claim).claims(2, PeerState.FOLLOWING, 1, LAST, claim);
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isEmpty();
+
+        wiped.afterMillis((long) PeerFixture.INIT_LIMIT * PeerFixture.TICK);
+
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
+    }
+
+    @Test
+    void aCopyFromAnotherServerDoesNotDelayJoiningTheLeader() {
+        startCopy();
+        HistoryClaim claim = Claims.to(wiped, ALL, LAST);
+
+        wiped.claims(2, PeerState.LEADING, 2, LAST, claim).claims(1, PeerState.FOLLOWING, 2, LAST, claim);
+
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
     }
 
     private static boolean hasStopped(PeerFixture server) {
