@@ -79,6 +79,25 @@ class LearnerAdmissionClausesTest {
                 .contains("server 1", "silent"));
     }
 
+    /** A learner responds to no PING before UPTODATE. */
+    @Test
+    void zab10_3_aLearnerThatWaitedForTheQuorumHasSyncLimitFromUpToDate() {
+        PeerFixture leader = new PeerFixture(5, 5).elected();
+        ScriptedLearner fast = leader.learner(1).followerInfo(0);
+        ScriptedLearner slow = leader.learner(2).followerInfo(0);
+        fast.ackEpoch(0, Zxid.ZERO);
+        slow.ackEpoch(0, Zxid.ZERO);
+        fast.ackNewLeader();
+        leader.afterMillis((PeerFixture.SYNC_LIMIT + 1) * PeerFixture.TICK);
+        slow.ackNewLeader();
+
+        leader.afterMillis(PeerFixture.SYNC_LIMIT * PeerFixture.TICK);
+        assertThat(fast.got()).contains("UPTODATE").doesNotContain("CLOSED");
+
+        leader.afterMillis(PeerFixture.TICK);
+        assertThat(fast.got()).contains("CLOSED");
+    }
+
     @Test
     void aLearnerOf34IsRefusedWhileAContainerExists() {
         CreateContainerTxn create = new CreateContainerTxn("/a", Bytes.EMPTY, Acl.OPEN, -1);

@@ -136,6 +136,7 @@ final class LearnerLink {
     ActiveLearner becomeActive(Limits limits, Now now) {
         ActiveLearner next = new ActiveLearner(this, (LearnerState.Synchronizing) state, limits, now);
         state = next;
+        lastHeardNanos = now.nanos(); // a learner that waits for UPTODATE responds to no PING
         return next;
     }
 
