@@ -545,6 +545,9 @@ public final class SimClient {
             versions.put(set.path(), found.stat().version());
         } else if (request instanceof Request.Create create && reply.err() == ErrorCode.OK) {
             versions.put(create.path(), 0);
+            if (reply.body() instanceof Response.Created created) {
+                workload.created(created.path());
+            }
             if (bulk != null) {
                 bulk.created();
             }

@@ -5,6 +5,8 @@ import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ final class Workload {
     /** The fraction of requests that use TTL znodes, if those are enabled. */
     private static final double TTL_SHARE = 0.06;
 
+    /** Without a limit, a fast client with a long session fills the smallest heap, and that server rightly stays out. */
+    private static final int MAX_CANDIDATES = 32;
+
     private final int client;
     private final RandomSource random;
     private final int keys;
@@ -27,6 +32,9 @@ final class Workload {
     private final int[] weights;
     private final boolean isReader;
     private final @Nullable RandomSource ofTtl;
+    /** The candidate znodes that this client knows it has created, oldest first. Those of an ended session no longer exist. */
+    private final Deque<String> candidates = new ArrayDeque<>();
+
     private int written;
 
     /**
@@ -69,7 +77,7 @@ final class Workload {
             case 5 -> List.of(new Request.Exists(key, isWatched()));
             case 6 -> List.of(new Request.Sync(key), new Request.GetData(key, isWatched()));
             case 7 -> List.of(new Request.GetChildren(random.hits(0.8) ? CANDIDATES : "/", isWatched(), false));
-            case 8 -> List.of(create(CANDIDATE_PREFIX, EPHEMERAL_SEQUENTIAL));
+            case 8 -> List.of(candidate());
             case 9 -> List.of(multi(key, known));
             case 10 -> List.of(create(CANDIDATES, PERSISTENT));
             default -> List.of(new Request.CloseSession());
@@ -83,6 +91,13 @@ final class Workload {
         return hasSync ? List.of(new Request.Sync(key), read) : List.of(read);
     }
 
+    /** Records the path in the response to a create. */
+    void created(String path) {
+        if (path.startsWith(CANDIDATE_PREFIX)) {
+            candidates.addLast(path);
+        }
+    }
+
     /** Provides the last version of each key that this client saw. */
     interface KnownVersions {
         int versionOf(String key);
@@ -94,6 +109,12 @@ final class Workload {
 
     private boolean isWatched() {
         return random.hits(watchShare);
+    }
+
+    private Request candidate() {
+        return candidates.size() < MAX_CANDIDATES
+                ? create(CANDIDATE_PREFIX, EPHEMERAL_SEQUENTIAL)
+                : new Request.Delete(candidates.removeFirst(), -1);
     }
 
     private Request create(String path, int flags) {

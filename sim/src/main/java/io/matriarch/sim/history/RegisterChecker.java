@@ -28,6 +28,7 @@ final class RegisterChecker {
     private static final int MAX_STEPS = 200_000;
     private static final int HASHED_BYTES = 12;
     private static final int ANY_VERSION = -1;
+    private static final int EPHEMERAL_SEQUENTIAL = 3;
 
     /** The result of a search. */
     enum Finding {
@@ -85,7 +86,8 @@ final class RegisterChecker {
     }
 
     /**
-     * Collects the paths that cannot be modeled as registers: TTL znodes, which expire without a call, and paths whose parent was missing.
+     * Collects the paths that cannot be modeled as registers: TTL and ephemeral znodes, which expire without a call, and paths whose parent
+     * was missing.
      */
     private static void findVanishing(Call call, Request request, Set<String> paths) {
         if (request instanceof Request.Multi multi) {
@@ -94,6 +96,10 @@ final class RegisterChecker {
             boolean lacksParent = call.reply() != null && call.reply().err() == ErrorCode.NO_NODE;
             if (create.opcode() == OpCode.CREATE_TTL || lacksParent) {
                 paths.add(create.path());
+            } else if (create.flags() == EPHEMERAL_SEQUENTIAL
+                    && call.reply() != null
+                    && call.reply().body() instanceof Response.Created created) {
+                paths.add(created.path());
             }
         }
     }
