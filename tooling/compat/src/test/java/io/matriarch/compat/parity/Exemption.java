@@ -18,7 +18,9 @@ enum Exemption {
     /** Applies only if ZooKeeper did discard acknowledged writes. */
     DIFFERENT_DATA("different-data", "belongs to another ensemble"),
     /** Applies only to a reconfiguration during a slow disk, and excuses no more than the fsyncs that ZooKeeper omits. */
-    MEMBERSHIP_FSYNCS("membership-fsyncs", "configuration 0x\\p{XDigit}+ (adds|removes|changes)");
+    MEMBERSHIP_FSYNCS("membership-fsyncs", "configuration 0x\\p{XDigit}+ (adds|removes|changes)"),
+    /** Excuses only missing reads, for no longer than a ZooKeeper leader answered them without accepting a write. */
+    CUT_OFF_SERVER("cut-off-server", "no quorum of servers has answered heartbeats");
 
     /** Three of the configuration's directory, and two of the admissions. */
     private static final int ADDITIONAL_FSYNCS = 5;
@@ -67,7 +69,18 @@ enum Exemption {
                 outcome.isDowntime()
                         && attempt.worstPair(outcome).excess(outcome)
                                 <= ADDITIONAL_FSYNCS * fsyncSecondsInReconfigurations(attempt.candidate());
+            case CUT_OFF_SERVER ->
+                (outcome == UserOutcome.NO_READS || outcome == UserOutcome.NO_READS_AT_LEADER)
+                        && attempt.worstPair(outcome).excess(outcome) <= readSecondsWithoutQuorum(attempt.reference());
         };
+    }
+
+    /** Returns the time without writes between the closing of Matriarch's connections and the end of ZooKeeper's syncLimit. */
+    private static double readSecondsWithoutQuorum(TrialResult trial) {
+        int syncMillis = Topology.SYNC_LIMIT
+                * EventSequence.parse(trial.sequence()).topology().tickMillis();
+        double seconds = Math.min(syncMillis / 1000.0, trial.value(UserOutcome.NO_WRITES));
+        return seconds - ClientSession.TIMEOUT_MILLIS / 3000.0;
     }
 
     /** Returns the sum of the disk delays that overlap with a reconfiguration. */

@@ -66,6 +66,27 @@ class ExemptionTest {
     }
 
     @ParameterizedTest
+    @CsvSource(textBlock = """
+            2000, 9, NO_READS,            5,  false
+            2000, 9, NO_READS_AT_LEADER,  5,  false
+            2000, 9, NO_READS_AT_LEADER,  10, true
+            2000, 0, NO_READS_AT_LEADER,  5,  true
+            500,  9, NO_READS_AT_LEADER,  5,  true
+            2000, 9, NO_READS_AT_OTHERS,  5,  true
+            2000, 9, NO_WRITES_AT_LEADER, 5,  true
+            """)
+    void cutOffServer_excusesOnlyReadsThatZooKeeperAnsweredWithoutAQuorum(
+            int tickMillis, double secondsWithoutWrites, UserOutcome outcome, double seconds, boolean isWorse) {
+        String sequence = "voters=3 observers=0 tls=none tick=" + tickMillis
+                + " latency=0 members=zoo.cfg: cut-link(at=leader,for=9,drop=all)";
+        SampleResult closing =
+                result(outcome, seconds).of(sequence).logging("no quorum of servers has answered heartbeats", 0);
+        assertThat(attempt(result(NO_WRITES, secondsWithoutWrites).of(sequence), closing)
+                        .isWorse(outcome))
+                .isEqualTo(isWorse);
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"LOST_WRITES", "STALE_READS", "STALE_READS_IN_EVENTS", "PEAK_CPU", "PEAK_MEMORY"})
     void dataAndResources_areNeverExcused(UserOutcome outcome) {
         assertThat(attempt(result(LOST_WRITES, 1), result(outcome, 90).logging(WAITS + FOREIGN, 100))

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 record Topology(int voters, int observers, Tls tls, int tickMillis, int latencyMillis, boolean isDynamic) {
     static final int MIN_VOTERS = 2;
     static final int MAX_VOTERS = 6;
+    static final int SYNC_LIMIT = 5;
 
     private static final Pattern TEXT = Pattern.compile(
             "voters=([2-6]) observers=([0-2]) tls=(none|quorum|all) tick=(\\d+) latency=(\\d+) members=(zoo\\.cfg|reconfig)");

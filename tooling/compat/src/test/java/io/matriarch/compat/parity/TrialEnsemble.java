@@ -105,7 +105,7 @@ final class TrialEnsemble implements AutoCloseable {
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=" + topology.tickMillis(),
                 "initLimit=10",
-                "syncLimit=5",
+                "syncLimit=" + Topology.SYNC_LIMIT,
                 "dataDir=" + host.directory().resolve("data"),
                 "maxClientCnxns=0",
                 "admin.enableServer=false",
