@@ -32,7 +32,10 @@ final class SnapshotStore {
         if (effect.piece() instanceof SnapshotPiece.Tables) {
             abandon(effect.snapshotId());
             String path = layout.incomingPath(effect.snapshotId());
-            writers.put(effect.snapshotId(), new SnapshotWriter(files, path, effect.zxid(), options));
+            int maxUnforcedBytes = effect.isIncoming()
+                    ? SnapshotWriter.MAX_UNFORCED_INCOMING_BYTES
+                    : SnapshotWriter.MAX_UNFORCED_BYTES;
+            writers.put(effect.snapshotId(), new SnapshotWriter(files, path, effect.zxid(), options, maxUnforcedBytes));
         }
         SnapshotWriter writer = writers.get(effect.snapshotId());
         if (writer != null) {

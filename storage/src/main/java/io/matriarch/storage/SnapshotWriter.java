@@ -21,6 +21,9 @@ final class SnapshotWriter {
     /** The maximum number of bytes written between fsyncs, unless a single write is larger. */
     static final int MAX_UNFORCED_BYTES = 1 << 20;
 
+    /** The same for a snapshot that no log write waits for. Each fsync delays the transfer by the disk's latency. */
+    static final int MAX_UNFORCED_INCOMING_BYTES = 16 << 20;
+
     /** The buffers are not in the heap ledger and must stay small, so large data is not copied. */
     private static final int FLUSH_BYTES = 256 << 10;
 
@@ -28,6 +31,7 @@ final class SnapshotWriter {
     private final String path;
     private final Zxid zxid;
     private final boolean writesTrailers;
+    private final int maxUnforcedBytes;
     private final Adler32 adler = new Adler32();
     private JuteWriter buffer = new JuteWriter(FLUSH_BYTES);
     private final OutputStream out;
@@ -37,6 +41,12 @@ final class SnapshotWriter {
 
     /** Starts a snapshot of the history up to {@code zxid}, overwriting any file at {@code path}. */
     SnapshotWriter(FileSystem files, String path, Zxid zxid, StorageOptions options) throws IOException {
+        this(files, path, zxid, options, MAX_UNFORCED_BYTES);
+    }
+
+    SnapshotWriter(FileSystem files, String path, Zxid zxid, StorageOptions options, int maxUnforcedBytes)
+            throws IOException {
+        this.maxUnforcedBytes = maxUnforcedBytes;
         this.path = path;
         this.zxid = zxid;
         this.writesTrailers = options.writesTrailers();
@@ -122,7 +132,7 @@ final class SnapshotWriter {
 
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
-            if (unforcedBytes > 0 && unforcedBytes + length > MAX_UNFORCED_BYTES) {
+            if (unforcedBytes > 0 && unforcedBytes + length > maxUnforcedBytes) {
                 file.force();
                 unforcedBytes = 0;
             }

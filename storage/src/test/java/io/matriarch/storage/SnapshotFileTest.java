@@ -311,6 +311,20 @@ class SnapshotFileTest {
         assertThat(files.most).isBetween(100_000L, (long) SnapshotWriter.MAX_UNFORCED_BYTES);
     }
 
+    /** An fsync for each megabyte would limit a transfer to 50 MB/s on a disk with 20 ms of latency. */
+    @Test
+    void anIncomingSnapshotIsFsyncedInLargerParts() {
+        UnforcedBytes files = new UnforcedBytes(new MemoryFileSystem());
+        StorageLane lane = Histories.open(files);
+        Bytes data = Bytes.wrap(new byte[500_000]);
+        lane.writeSnapshot(new Effect.WriteSnapshot(1, FIVE, new SnapshotPiece.Tables(Map.of(), Map.of()), true));
+        for (int i = 0; i < 40; i++) {
+            NodeRecord node = Histories.node(i == 0 ? "" : "/" + i, data);
+            lane.writeSnapshot(new Effect.WriteSnapshot(1, FIVE, new SnapshotPiece.Nodes(List.of(node)), true));
+        }
+        assertThat(files.most).isBetween(15L << 20, 16L << 20);
+    }
+
     @Test
     void aServerThatWaitsForASnapshotReportsHowToCreateADatabase() {
         StorageOptions strict = Histories.options().withCreatesDatabase(false);

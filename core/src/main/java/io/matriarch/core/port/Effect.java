@@ -328,8 +328,15 @@ public sealed interface Effect {
     /**
      * Writes the next chunk of a snapshot to a temporary file, which the first chunk creates. The host reports SnapshotPieceWritten. No
      * acknowledgment depends on this write.
+     *
+     * @param isIncoming whether the snapshot comes from another server, so that this server logs nothing meanwhile
      */
-    record WriteSnapshot(long snapshotId, Zxid zxid, SnapshotPiece piece) implements ToStorage {}
+    record WriteSnapshot(long snapshotId, Zxid zxid, SnapshotPiece piece, boolean isIncoming) implements ToStorage {
+        /** Writes a chunk of a snapshot that shares the disk with the log. */
+        public WriteSnapshot(long snapshotId, Zxid zxid, SnapshotPiece piece) {
+            this(snapshotId, zxid, piece, false);
+        }
+    }
 
     /** Fsyncs and renames a complete snapshot of this server's tree at {@code zxid}. The host reports SnapshotFinished. */
     record FinishSnapshot(long snapshotId, Zxid zxid) implements ToStorage {}

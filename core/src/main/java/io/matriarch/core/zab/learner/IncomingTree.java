@@ -113,7 +113,7 @@ final class IncomingTree {
                     ? new SnapshotPiece.End(zxid, Objects.requireNonNull(tree).digest())
                     : SnapshotPiece.End.BARE;
         }
-        out.emit(new Effect.WriteSnapshot(snapshotId, zxid, stored));
+        out.emit(new Effect.WriteSnapshot(snapshotId, zxid, stored, true));
     }
 
     /** Replaces the history. {@code committed} is the last commit that the leader has sent. */
