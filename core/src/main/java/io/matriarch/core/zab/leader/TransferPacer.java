@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets client writes go before synchronizations if both compete for the leader's link, CPU or disk (ZAB-R36). It times one commit at a
- * time. While commits take twice as long as usual, the pause between two parts of a transfer doubles, and otherwise it shrinks.
+ * time. While commits are late, the pause between two parts of a transfer doubles, and otherwise it shrinks.
  */
 final class TransferPacer {
     /** The longest pause, in commit latencies. If commits are late even then, the transfer is not the cause. */
     private static final int MAX_PAUSE_COMMITS = 4;
+    /** A commit latency is noticeable above the tick divided by this number. */
+    private static final int NOTICEABLE_PER_TICK = 20;
     /** Averages change by the difference divided by this number. */
     private static final int SMOOTHING = 8;
 
@@ -51,7 +53,7 @@ final class TransferPacer {
     private void adjustPause(long limitNanos) {
         long nanos = Math.max(latestNanos, timed == null ? 0 : zab.now().nanos() - proposedNanos);
         long longestNanos = Math.min(limitNanos, MAX_PAUSE_COMMITS * nanos);
-        if (nanos <= 2 * usualNanos) {
+        if (!isLate(nanos)) {
             pauseNanos =
                     pauseNanos > usualNanos / (SMOOTHING * SMOOTHING) ? pauseNanos * (SMOOTHING - 1) / SMOOTHING : 0;
         } else if (pauseNanos < longestNanos) {
@@ -59,6 +61,11 @@ final class TransferPacer {
         } else {
             usualNanos += usualNanos / SMOOTHING;
         }
+    }
+
+    /** A delay that clients do not notice is no reason to leave the ensemble with fewer copies for longer. */
+    private boolean isLate(long nanos) {
+        return nanos > 2 * usualNanos && nanos > zab.limits().tickMillis() * 1_000_000L / NOTICEABLE_PER_TICK;
     }
 
     /** Called at the end of each step. */

@@ -66,6 +66,15 @@ class TransferPacerTest {
         return millis;
     }
 
+    /** Such jitter is normal on a fast network. A slower transfer would leave the ensemble with fewer copies for longer. */
+    @Test
+    void r36_commitsWithinATwentiethOfATickCauseNoPause() {
+        assertThat(pauseAfter(50, USUAL_MILLIS)).isZero();
+
+        assertThat(pauseAfter(3, PeerFixture.TICK / 20)).isZero();
+        assertThat(pauseAfter(3, PeerFixture.TICK / 20 + 1)).isPositive();
+    }
+
     @Test
     void r36_pausesThatDoNotHelpEnd() {
         assertThat(pauseAfter(80, SLOW_MILLIS)).isZero();
