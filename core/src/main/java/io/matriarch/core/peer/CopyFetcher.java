@@ -64,9 +64,12 @@ final class CopyFetcher {
         }
     }
 
-    /** Whether {@code source} has begun to send a copy that is not installed yet. */
-    boolean isArrivingFrom(ServerId source) {
-        return attempt != null && attempt.incoming != null && attempt.source.equals(source);
+    /** Whether {@code source} has begun to send this server's first copy. A server with an older copy needs only a DIFF from a leader. */
+    boolean isFirstArrivingFrom(ServerId source) {
+        return attempt != null
+                && attempt.incoming != null
+                && attempt.source.equals(source)
+                && zab.guard().isEmpty();
     }
 
     /** Cancels an attempt that has not started. */

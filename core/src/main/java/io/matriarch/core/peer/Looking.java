@@ -199,7 +199,9 @@ final class Looking implements Role {
             next = new Next.Become(
                     following, "joined server " + following.zabRole().learnerMaster());
         }
-        if (decision == null ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER) : copy.isArrivingFrom(decision.leader())) {
+        if (decision == null
+                ? voting.ownVote.equals(Vote.OF_EMPTY_VOTER)
+                : copy.isFirstArrivingFrom(decision.leader())) {
             advanceCopy();
         } else {
             copy.cancelPlan();
@@ -428,7 +430,7 @@ final class Looking implements Role {
                     zab, election, decision, attempt.settledElsewhere(), earlyLearners, attempt.agreedNanos(zab.now()));
             attempt.unheardVoters().forEach(leading.zabRole()::unheard);
             next = new Next.Become(leading, "elected in round " + decision.round());
-        } else if (copy.isArrivingFrom(decision.leader())) {
+        } else if (copy.isFirstArrivingFrom(decision.leader())) {
             // Joining would start the same transfer again, and the leader may have the only copy.
             abandonConnector("the vote changed");
             earlyConnection.end("this server copies the leader's data first");

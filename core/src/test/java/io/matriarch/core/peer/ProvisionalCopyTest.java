@@ -196,6 +196,7 @@ class ProvisionalCopyTest {
         exchange(wiped, two, holder);
 
         assertThat(wiped.effects(Effect.AbandonSnapshot.class)).isEmpty();
+        assertThat(wiped.effects(Effect.WriteSnapshot.class)).isNotEmpty().allMatch(Effect.WriteSnapshot::isIncoming);
         assertThat(wiped.status().lastLogged()).isEqualTo(LAST);
         assertThat(votes(wiped)).isTrue();
     }
@@ -218,6 +219,20 @@ class ProvisionalCopyTest {
         HistoryClaim claim = Claims.to(wiped, ALL, LAST);
 
         wiped.claims(2, PeerState.LEADING, 2, LAST, claim).claims(1, PeerState.FOLLOWING, 2, LAST, claim);
+
+        assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
+    }
+
+    @Test
+    void theHolderOfAnOlderCopyJoinsAtOnce_becauseADiffIsShorter() {
+        exchange(wiped, holder);
+        holder.disk().log(Entries.entries(1, 3, 3));
+        restart(holder);
+        restart(wiped);
+        assertThat(startCopy()).isNotEmpty();
+        HistoryClaim claim = Claims.to(wiped, ALL, LAST.next());
+
+        wiped.claims(1, PeerState.LEADING, 1, LAST.next(), claim).claims(2, PeerState.FOLLOWING, 1, LAST.next(), claim);
 
         assertThat(wiped.effects(Effect.ConnectToLeader.class)).isNotEmpty();
     }
