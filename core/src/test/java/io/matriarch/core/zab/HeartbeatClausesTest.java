@@ -274,7 +274,7 @@ class HeartbeatClausesTest {
         leader.afterMillis(2 * INTERVAL).step(new Event.LinkDown(one.link(), "closed"));
         leader.claims(1, PeerState.LOOKING, 1, z(1, 1), new HistoryClaim(EnsembleId.NONE, false, Zxid.ZERO, null));
 
-        assertThat(leader.afterMillis(HEARTBEAT.maxMillis()).effects(Effect.Trace.class))
+        assertThat(leader.afterMillis(HEARTBEAT.maxMillis() + INTERVAL).effects(Effect.Trace.class))
                 .extracting(Effect.Trace::event)
                 .anyMatch(event -> event instanceof TraceEvent.RoleChanged changed
                         && changed.reason().contains("the disk has not answered"));
@@ -330,9 +330,8 @@ class HeartbeatClausesTest {
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
     }
 
-    /** Nobody who comes can be synchronized before our disk answers; whoever has all can lead those who wait. */
-    @Test
-    void whoeverWaitsForALeadersDiskToJoinItCouldFollowAnother() {
+    /** Leads with one follower, which has acknowledged a proposal that waits for this server's hanging disk. */
+    private ScriptedLearner hangsWithOneFollower() {
         leader.elected();
         ScriptedLearner one = joins(leader.learner(1).ofOursWithHeartbeats());
         leader.afterMillis(INTERVAL);
@@ -340,11 +339,40 @@ class HeartbeatClausesTest {
         leader.holdStorage();
         one.forwards(0x100, 0, new Request.CreateSession(1000));
         one.ack(z(1, 1));
-        leader.afterMillis(INTERVAL + HEARTBEAT.maxMillis());
+        respondFor(INTERVAL + HEARTBEAT.maxMillis(), List.of(one));
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        return one;
+    }
+
+    @Test
+    void aVoterThatHasTriedToJoinForTheWholeTimeoutCouldFollowAnother() {
+        ScriptedLearner one = hangsWithOneFollower();
         leader.learner(2).ofOursWithHeartbeats().followerInfo(0);
-        leader.afterMillis(INTERVAL);
+
+        respondFor(HEARTBEAT.maxMillis(), List.of(one));
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        respondFor(INTERVAL, List.of(one));
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    /** A ZooKeeper leader admits it too, and then commits without its own disk. */
+    @Test
+    void aFollowerRejoinsWithoutWaitingForTheLeadersLog() {
+        List<ScriptedLearner> followers = led();
+        leader.holdStorage();
+        followers.get(1).disconnects();
+        followers.get(0).forwards(0x100, 0, new Request.CreateSession(1000)).ack(z(1, 1));
+        respondFor(INTERVAL + HEARTBEAT.maxMillis(), followers.subList(0, 1));
+
+        ScriptedLearner again = leader.learner(2).ofOursWithHeartbeats().followerInfo(1);
+        respondFor(INTERVAL, followers.subList(0, 1));
+        assertThat(again.got()).startsWith("LEADERINFO (1,0)");
+        assertThat(again.ackEpoch(1, Zxid.ZERO).got()).contains("NEWLEADER (1,0)");
+        again.ackNewLeader().ack(z(1, 1));
+        respondFor(2 * HEARTBEAT.maxMillis(), List.of(followers.get(0), again));
+
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(leader.status().lastCommitted()).isEqualTo(z(1, 1));
     }
 
     /** The answer of the disk is behind the alarm that rang too late. */

@@ -14,6 +14,7 @@ import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
@@ -166,8 +167,11 @@ class RollOverClausesTest {
     @Test
     void r2_whoJoinedJustBeforeAndWasNotAnsweredIsToldTheNextEpochToo() {
         PeerFixture leader = leader().elected();
-        ScriptedLearner two = joins(leader.learner(2).ofOursThatRollsOver());
+        ScriptedLearner two = joins(leader.learner(2).ofOursThatRollsOver().identifiedBy(EnsembleId.NONE, null));
         leader.holdStorage();
+        joins(leader.learner(1).identifiedBy(EnsembleId.NONE, null)).disconnects();
+        assertThat(leader.unstored()).hasAtLeastOneElementOfType(Effect.StoreEnsembleId.class);
+        two.got();
         leader.client().connects(1000);
         ScriptedLearner one = leader.learner(1).followerInfo(1);
         leader.client().connects(1000);

@@ -11,7 +11,9 @@ import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -21,8 +23,8 @@ import java.util.TreeSet;
  * <p>A stall is tolerated for a minute while the followers commit without this disk, as they would for a ZooKeeper leader. The same
  * applies to an online restore, whose snapshot keeps a healthy disk busy.
  *
- * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
- * to join or looking for a leader. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks
+ * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it has been
+ * joining or looking for a leader for the same timeout. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks
  * were recently almost as slow, because they are likely to stall next.
  */
 final class DiskStallDetector {
@@ -40,6 +42,9 @@ final class DiskStallDetector {
 
     /** The voters that have voted for another server during the current wait. */
     private final Set<ServerId> looking = new TreeSet<>();
+
+    /** The time since which each voter that is not a follower has been looking or joining during the current wait. */
+    private final Map<ServerId, Long> waitingSinceNanos = new TreeMap<>();
 
     private long sinceNanos;
     private Zxid awaited = Zxid.ZERO;
@@ -60,14 +65,28 @@ final class DiskStallDetector {
     /** Starts waiting for the disk to respond, unless an earlier wait continues. */
     void probe(Now now) {
         if (isAwaited()) {
+            membership.ofCommitted().voters().forEach(sid -> trackWaiting(sid, now));
             return;
         }
         sinceNanos = now.nanos();
         awaited = history.lastLogged();
         looking.clear();
+        waitingSinceNanos.clear();
         hasLookedAgain = false;
         deadlineNanos = now.plusMillis(limitMillis());
         gate.whenResponsive(() -> deadlineNanos = Long.MAX_VALUE);
+    }
+
+    private void trackWaiting(ServerId sid, Now now) {
+        if (links.follower(sid) == null && (looking.contains(sid) || isJoining(sid))) {
+            waitingSinceNanos.putIfAbsent(sid, now.nanos());
+        } else {
+            waitingSinceNanos.remove(sid);
+        }
+    }
+
+    private boolean isJoining(ServerId sid) {
+        return links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS));
     }
 
     boolean isAwaited() {
@@ -112,15 +131,14 @@ final class DiskStallDetector {
     }
 
     /**
-     * Whether {@code sid} could help to elect another leader. A learner that is not up to date counts, because it is blocked on this
-     * leader's disk. ZooKeeper followers do not count: they keep following until syncLimit, so Matriarch servers in a mixed ensemble do
-     * too.
+     * Whether {@code sid} could help to elect another leader. A voter that is not up to date first gets time to join, because the commits
+     * then no longer depend on this disk. ZooKeeper followers do not count: they keep following until syncLimit, so Matriarch servers in a
+     * mixed ensemble do too.
      */
     private boolean couldTakePart(ServerId sid, Now now) {
         ActiveLearner follower = links.follower(sid);
         return follower == null
-                ? looking.contains(sid)
-                        || links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
+                ? now.millisSince(waitingSinceNanos.getOrDefault(sid, now.nanos())) >= limitMillis()
                 : follower.hasShortHeartbeats && !awaited.isAfter(follower.ackedThrough) && isFaster(follower, now);
     }
 

@@ -117,7 +117,7 @@ final class LeaderDiscovery {
 
     private void offerWhenStored(Collection<LearnerLink> learners) {
         long offered = epoch;
-        gate.whenStored(() -> {
+        gate.whenStateStored(() -> {
             if (offered == epoch) {
                 offer(learners);
             }

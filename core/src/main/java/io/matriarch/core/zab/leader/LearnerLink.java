@@ -232,9 +232,13 @@ final class LearnerLink {
         send(PacketType.LEADERINFO, Zxid.of(epoch, 0).value(), info.encode());
     }
 
-    /** Sends NEWLEADER once this server's currentEpoch and history are durable. */
+    /**
+     * Sends NEWLEADER once this server's currentEpoch is durable. Its history was durable before that. Only an established leader has
+     * pending appends, and it synchronizes only entries that a quorum has stored.
+     */
     void sendNewLeader(long epoch, @Nullable Bytes configuration) {
-        packets.whenStored(() -> send(PacketType.NEWLEADER, Zxid.of(epoch, 0).value(), configuration));
+        packets.whenStateStored(
+                () -> send(PacketType.NEWLEADER, Zxid.of(epoch, 0).value(), configuration));
     }
 
     /** Sends as much of {@code ours} as the learner understands, if that has changed. */

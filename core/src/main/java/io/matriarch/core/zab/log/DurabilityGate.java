@@ -128,6 +128,15 @@ public final class DurabilityGate {
         }
     }
 
+    /** Like {@link #whenStored}, for a promise that does not depend on this server's log: it runs immediately if only appends are pending. */
+    public void whenStateStored(Runnable promise) {
+        if (issued - stored == appended.size()) {
+            promise.run();
+        } else {
+            whenStored(promise);
+        }
+    }
+
     /**
      * Runs {@code probe} once the disk has shown that it is alive: everything issued so far is durable, or an fsync has completed.
      * For heartbeats only; nothing may be promised on this basis.

@@ -33,9 +33,9 @@ public final class PacketSender {
         send(link, new QuorumPacket(type, zxid, data, null));
     }
 
-    /** Runs {@code send} once all writes issued so far are durable. */
-    public void whenStored(Runnable send) {
-        gate.whenStored(send);
+    /** See {@link DurabilityGate#whenStateStored}. */
+    public void whenStateStored(Runnable send) {
+        gate.whenStateStored(send);
     }
 
     /** Sends an ACK once all writes issued so far are durable. */
