@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,7 @@ final class HostNetwork implements AutoCloseable {
     private final int latencyMillis;
     private final ChildProcess emulator;
     private final Map<Integer, Integer> lastAddressBytes = new ConcurrentHashMap<>();
+    private final List<String> formerAddresses = new ArrayList<>();
     private final List<Impairment> impairments = new CopyOnWriteArrayList<>();
 
     /**
@@ -96,8 +98,14 @@ final class HostNetwork implements AutoCloseable {
         }
     }
 
+    /**
+     * Packets from other servers to the old address are dropped, but clients get an error. A client chooses its next address 100 ms after
+     * a disconnect, so it would otherwise hang for 10 s or not at all, depending on how soon the process exits after closing its ports.
+     */
     synchronized void changeAddress(int id) {
         int old = lastAddressBytes.get(id);
+        formerAddresses.add(subnet(id) + old);
+        ip("rule add iif lo to " + subnet(id) + old + " priority " + table() + " unreachable");
         ipOn(id, "address add " + subnet(id) + (old + 1) + "/32 dev eth0");
         lastAddressBytes.put(id, old + 1);
         ipOn(id, "address del " + subnet(id) + old + "/32 dev eth0", defaultRoute(id));
@@ -136,6 +144,7 @@ final class HostNetwork implements AutoCloseable {
     @Override
     public synchronized void close() {
         emulator.close();
+        formerAddresses.forEach(address -> ip("rule del iif lo to " + address));
         ip(hosts().stream()
                 .map(this::namespace)
                 .flatMap(host -> Stream.of("rule del iif " + host, "link del " + host, "netns del " + host))
