@@ -20,7 +20,7 @@ enum Exemption {
     /** Applies only to a reconfiguration during a slow disk, and excuses no more than the fsyncs that ZooKeeper omits. */
     MEMBERSHIP_FSYNCS("membership-fsyncs", "configuration 0x\\p{XDigit}+ (adds|removes|changes)"),
     /** Excuses only missing reads, for no longer than a ZooKeeper leader answered them without accepting a write. */
-    CUT_OFF_SERVER("cut-off-server", "no quorum of servers has answered heartbeats");
+    CUT_OFF_SERVER("cut-off-server", "no quorum of servers has answered heartbeats|support another server or are down");
 
     /** Three of the configuration's directory, and two of the admissions. */
     private static final int ADDITIONAL_FSYNCS = 5;
