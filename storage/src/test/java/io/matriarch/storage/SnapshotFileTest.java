@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.junit.VerifyTier;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
@@ -313,6 +314,7 @@ class SnapshotFileTest {
 
     /** An fsync for each megabyte would limit a transfer to 50 MB/s on a disk with 20 ms of latency. */
     @Test
+    @VerifyTier
     void anIncomingSnapshotIsFsyncedInLargerParts() {
         UnforcedBytes files = new UnforcedBytes(new MemoryFileSystem());
         StorageLane lane = Histories.open(files);
