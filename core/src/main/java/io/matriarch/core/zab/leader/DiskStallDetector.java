@@ -24,8 +24,8 @@ import java.util.TreeSet;
  * applies to an online restore, whose snapshot keeps a healthy disk busy.
  *
  * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it has been
- * joining or looking for a leader for the same timeout. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks
- * were recently almost as slow, because they are likely to stall next.
+ * joining or looking for a leader for the same timeout. The leader therefore does not step down when a shared disk stalls. It also ignores
+ * servers whose disks were recently almost as slow, because they are likely to stall next.
  */
 final class DiskStallDetector {
     /** The longest stall that is tolerated, unless {@code initLimit} is longer. */

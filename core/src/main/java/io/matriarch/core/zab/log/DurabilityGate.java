@@ -128,7 +128,7 @@ public final class DurabilityGate {
         }
     }
 
-    /** Like {@link #whenStored}, for a promise that does not depend on this server's log: it runs immediately if only appends are pending. */
+    /** Like {@link #whenStored}, for a promise that does not depend on the log. It runs at once if only appends are pending. */
     public void whenStateStored(Runnable promise) {
         if (issued - stored == appended.size()) {
             promise.run();
