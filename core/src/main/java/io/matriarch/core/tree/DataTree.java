@@ -62,6 +62,8 @@ public final class DataTree {
 
     private long digest;
     private long dataBytes;
+    long ttlNodesCreated;
+    private long ttlNodesDeleted;
     private Consumer<byte[]> releaseListener = array -> {};
     private @Nullable TxnHeader lastLarge;
 
@@ -218,6 +220,16 @@ public final class DataTree {
 
     public int ephemeralCount() {
         return ephemerals.count();
+    }
+
+    /** Returns the number of TTL znodes that transactions have created since this tree was loaded. */
+    public long ttlNodesCreated() {
+        return ttlNodesCreated;
+    }
+
+    /** Returns the number of TTL znodes that transactions have deleted since this tree was loaded. */
+    public long ttlNodesDeleted() {
+        return ttlNodesDeleted;
     }
 
     /** The size of the names of a znode's children in a response. Takes constant time. */
@@ -605,6 +617,7 @@ public final class DataTree {
             containers.remove(node);
         } else if (NodeOwner.isTtl(owner)) {
             ttlNodes.remove(node);
+            ttlNodesDeleted++;
         } else {
             ephemerals.remove(node);
         }

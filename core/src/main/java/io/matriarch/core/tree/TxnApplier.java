@@ -119,6 +119,7 @@ final class TxnApplier {
             node.mutableDetails().owner = creation.owner();
         }
         tree.attach(node, path);
+        tree.ttlNodesCreated += NodeOwner.isTtl(creation.owner()) ? 1 : 0;
         TxnResult result = TxnResult.of(node.stat());
         tree.quotas().created(path, node.dataLength());
         listener.created(path, node.acl(), parent.acl(), zxid);
