@@ -174,6 +174,12 @@ class AdminCommandsTest {
     }
 
     @Test
+    void theEnvironmentHasTheMemoryUnderTheNamesOfEveryRelease() throws Exception {
+        assertThat(command(alone, "environment"))
+                .containsKeys("os.memory.max", "jvm.memory.free", "jvm.memory.max", "jvm.memory.total");
+    }
+
+    @Test
     void anAnswerSaysWhatItWasAskedForAndWhetherSomethingIsWrong() throws Exception {
         assertThat(command(alone, "conf"))
                 .containsEntry("command", "configuration")

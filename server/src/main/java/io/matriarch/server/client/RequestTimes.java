@@ -1,6 +1,7 @@
 package io.matriarch.server.client;
 
 import io.matriarch.server.metrics.ClientMetrics;
+import io.matriarch.server.metrics.OperationCounts;
 import io.matriarch.server.metrics.Summary;
 import io.matriarch.wire.BigEndian;
 import io.matriarch.wire.Bytes;
@@ -12,8 +13,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the request latency of one connection. It relies on responses arriving in request order. The exceptions are some pings and
- * authentication requests, which are not timed; if one of them overtakes a read, their measurements are swapped.
+ * Counts the requests of one connection and measures their latency. It relies on responses arriving in request order. The exceptions are
+ * some pings and authentication requests, which are not timed; if one overtakes a request, their measurements and outcomes are swapped.
  *
  * <p>Requests of the same kind from one socket read are measured as a group, at the response to the last of them. This keeps the overhead
  * low for a client that sends a million requests per second.
@@ -37,12 +38,15 @@ final class RequestTimes {
     /** The start time of a group that is not timed. */
     private static final long UNTIMED = Long.MIN_VALUE;
 
-    private static final TopZnode WRITE = new TopZnode(new byte[0]);
-    private static final TopZnode NOWHERE = new TopZnode(new byte[0]);
+    /** The subjects of requests that return no znode, by the ordinal of their operation. */
+    private static final Subject[] OPERATIONS =
+            Arrays.stream(OpType.values()).map(Subject::new).toArray(Subject[]::new);
+
+    private static final Subject NOWHERE = new Subject(new byte[0]);
 
     private static final long[] NO_LONGS = new long[0];
     private static final int[] NO_INTS = new int[0];
-    private static final TopZnode[] NO_PLACES = new TopZnode[0];
+    private static final Subject[] NO_SUBJECTS = new Subject[0];
 
     private final ClientMetrics metrics;
     // A ring buffer of the request groups in flight. The oldest is at index first.
@@ -50,27 +54,37 @@ final class RequestTimes {
     private int[] requests = NO_INTS;
     private int[] unanswered = NO_INTS;
     private long[] bytes = NO_LONGS;
-    /** {@link #WRITE}, the top-level znode of a group of reads, or null for requests that return no data. */
-    private @Nullable TopZnode[] places = NO_PLACES;
+    /** Null for a resumed session, and for reads of the root or of an invalid path. */
+    private @Nullable Subject[] subjects = NO_SUBJECTS;
 
     private int first;
     private int count;
     /** Caches the top-level znode of the last read, because the next read usually has the same one. */
-    private TopZnode lastRead = NOWHERE;
+    private Subject lastRead = NOWHERE;
 
     private boolean hasHandshake;
     /** Whether a request in the oldest group succeeded. Nonexistent znodes must not appear as metric labels. */
     private boolean hasFound;
 
-    /** A top-level znode. Its metric is created by the first successful read, so that only existing znodes are reported. */
-    private static final class TopZnode {
+    /**
+     * The common property of a group: the top-level znode that it reads, or else its operation. A znode's metric is created by the first
+     * successful read, so that only existing znodes are reported.
+     */
+    private static final class Subject {
         final byte[] name;
+        final @Nullable OpType operation;
 
         @Nullable
         Summary bytes;
 
-        TopZnode(byte[] name) {
+        Subject(byte[] name) {
             this.name = name;
+            this.operation = null;
+        }
+
+        Subject(OpType operation) {
+            this.name = new byte[0];
+            this.operation = operation;
         }
     }
 
@@ -94,8 +108,10 @@ final class RequestTimes {
         metrics.handshakes.increment();
         if (isReturning(frame)) {
             metrics.returns.increment();
+            add(UNTIMED, 0, null);
+        } else {
+            add(UNTIMED, 0, OPERATIONS[OpType.CREATE_SESSION.ordinal()]);
         }
-        add(UNTIMED, 0, null);
     }
 
     /** Returns whether a handshake resumes an existing session. */
@@ -106,18 +122,20 @@ final class RequestTimes {
 
     private void requested(long nowNanos, Bytes frame, int operation) {
         OpType type = OpType.of(operation);
+        if (!OperationCounts.countsOnlySuccess(type)) {
+            metrics.operations.count(type);
+        }
         if (type.has(OpType.Trait.RETURNS_ZNODE)) {
             int length = frame.length() < PATH_AT ? 0 : intAt(frame, PATH_AT - 4);
             add(nowNanos, length, readBelow(frame, length));
         } else {
-            boolean isWrite = type.kind() == OpType.Kind.WRITE || type.kind() == OpType.Kind.CLOSE;
-            add(type.kind() == OpType.Kind.CONNECTION ? UNTIMED : nowNanos, 0, isWrite ? WRITE : null);
+            add(type.kind() == OpType.Kind.CONNECTION ? UNTIMED : nowNanos, 0, OPERATIONS[type.ordinal()]);
         }
     }
 
-    private void add(long nanos, int pathBytes, @Nullable TopZnode place) {
+    private void add(long nanos, int pathBytes, @Nullable Subject subject) {
         int last = (first + count - 1) & (since.length - 1);
-        if (count == 0 || since[last] != nanos || places[last] != place) {
+        if (count == 0 || since[last] != nanos || subjects[last] != subject) {
             if (count == since.length) {
                 resize(Math.max(FIRST_ROOM, 2 * count));
             }
@@ -126,7 +144,7 @@ final class RequestTimes {
             requests[last] = 0;
             unanswered[last] = 0;
             bytes[last] = 0;
-            places[last] = place;
+            subjects[last] = subject;
             count++;
         }
         requests[last]++;
@@ -144,20 +162,20 @@ final class RequestTimes {
         int[] allRequests = new int[room];
         int[] allUnanswered = new int[room];
         long[] allBytes = new long[room];
-        @Nullable TopZnode[] allPlaces = new TopZnode[room];
+        @Nullable Subject[] allSubjects = new Subject[room];
         for (int i = 0; i < count; i++) {
             int at = (first + i) & (since.length - 1);
             allSince[i] = since[at];
             allRequests[i] = requests[at];
             allUnanswered[i] = unanswered[at];
             allBytes[i] = bytes[at];
-            allPlaces[i] = places[at];
+            allSubjects[i] = subjects[at];
         }
         since = allSince;
         requests = allRequests;
         unanswered = allUnanswered;
         bytes = allBytes;
-        places = allPlaces;
+        subjects = allSubjects;
         first = 0;
     }
 
@@ -168,6 +186,11 @@ final class RequestTimes {
             return;
         }
         int at = first;
+        Subject subject = subjects[at];
+        OpType operation = subject == null ? null : subject.operation;
+        if (operation != null && !isError && OperationCounts.countsOnlySuccess(operation)) {
+            metrics.operations.count(operation);
+        }
         hasFound = !isError || (hasFound && unanswered[at] < requests[at]);
         bytes[at] += isError ? 0 : Math.max(0, length - AROUND_DATA);
         unanswered[at]--;
@@ -175,7 +198,7 @@ final class RequestTimes {
             first = (first + 1) & (since.length - 1);
             count--;
             if (since[at] != UNTIMED) {
-                measure(nowNanos - since[at], requests[at], places[at], bytes[at]);
+                measure(nowNanos - since[at], requests[at], subject, bytes[at]);
             }
             if (count == 0 && since.length > KEPT_ROOM) {
                 resize(FIRST_ROOM);
@@ -183,18 +206,19 @@ final class RequestTimes {
         }
     }
 
-    private void measure(long tookNanos, int times, @Nullable TopZnode place, long allBytes) {
-        if (place == WRITE) {
+    private void measure(long tookNanos, int times, @Nullable Subject subject, long allBytes) {
+        OpType operation = subject == null ? null : subject.operation;
+        if (operation != null && (operation.kind() == OpType.Kind.WRITE || operation.kind() == OpType.Kind.CLOSE)) {
             metrics.writes.addNanos(tookNanos, times);
             return;
         }
         metrics.reads.addNanos(tookNanos, times);
-        if (place != null && hasFound) {
-            bytesBelow(place).add(allBytes / times, times);
+        if (subject != null && operation == null && hasFound) {
+            bytesBelow(subject).add(allBytes / times, times);
         }
     }
 
-    private Summary bytesBelow(TopZnode read) {
+    private Summary bytesBelow(Subject read) {
         Summary known = read.bytes;
         if (known == null) {
             known = metrics.readBytes.of(new String(read.name, StandardCharsets.UTF_8));
@@ -204,7 +228,7 @@ final class RequestTimes {
     }
 
     /** Returns the top-level znode of the request's path, or null for the root or an invalid path. */
-    private @Nullable TopZnode readBelow(Bytes frame, int pathBytes) {
+    private @Nullable Subject readBelow(Bytes frame, int pathBytes) {
         byte[] array = frame.array();
         int from = frame.offset() + PATH_AT + 1;
         int end = from - 1 + pathBytes;
@@ -222,7 +246,7 @@ final class RequestTimes {
             while (to < end && array[to] != '/') {
                 to++;
             }
-            lastRead = new TopZnode(Arrays.copyOfRange(array, from, to));
+            lastRead = new Subject(Arrays.copyOfRange(array, from, to));
         }
         return lastRead;
     }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ClientMetrics {
     public final SecurityMeter security;
+    public final OperationCounts operations;
     public final Latency reads;
     public final Latency writes;
     public final Keyed<Summary> readBytes;
@@ -30,6 +31,7 @@ public final class ClientMetrics {
 
     public ClientMetrics(Metrics metrics) {
         security = new SecurityMeter(metrics);
+        operations = new OperationCounts(metrics);
         reads = metrics.latency("readlatency", Detail.TAIL, "latency of read requests, in ms");
         writes = metrics.latency("updatelatency", Detail.TAIL, "latency of write requests, in ms");
         readBytes = metrics.summaries(

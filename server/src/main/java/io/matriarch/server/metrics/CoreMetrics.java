@@ -75,6 +75,14 @@ final class CoreMetrics {
                     LeaseWait.millis(details.tree()));
             metrics.quotas(details.tree().quotas());
             metrics.sequences(details.tree().sequences());
+            metrics.counter(
+                    "ttl_node_created_count",
+                    "TTL znodes created",
+                    details.tree().ttlNodesCreated());
+            metrics.counter(
+                    "ttl_node_deleted_count",
+                    "TTL znodes deleted or expired",
+                    details.tree().ttlNodesDeleted());
         }
         metrics.ensemble(core, status.proposals());
         metrics.keeper(core.keeper());

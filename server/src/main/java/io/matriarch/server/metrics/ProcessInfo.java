@@ -56,9 +56,12 @@ public final class ProcessInfo {
         Map<String, String> fields = new LinkedHashMap<>();
         PROPERTIES.forEach(key -> fields.put(key, System.getProperty(key, "<NA>")));
         Runtime runtime = Runtime.getRuntime();
-        fields.put("os.memory.free", megabytes(runtime.freeMemory()));
-        fields.put("os.memory.max", megabytes(runtime.maxMemory()));
-        fields.put("os.memory.total", megabytes(runtime.totalMemory()));
+        // Compat: ZooKeeper 3.10 renamed these fields.
+        for (String prefix : List.of("os.memory.", "jvm.memory.")) {
+            fields.put(prefix + "free", megabytes(runtime.freeMemory()));
+            fields.put(prefix + "max", megabytes(runtime.maxMemory()));
+            fields.put(prefix + "total", megabytes(runtime.totalMemory()));
+        }
         return fields;
     }
 
