@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.junit.VerifyTier;
+import io.matriarch.server.admin.JsonValue;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.Certificates;
@@ -13,6 +14,7 @@ import io.matriarch.wire.Permission;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -305,6 +307,87 @@ class AdminAccessTest {
             assertThat(status(command, null)).as(command).isEqualTo(command.equals("srst") ? 200 : 401);
             assertThat(status(command, OWNER)).as(command).isEqualTo(200);
         }
+    }
+
+    private HttpResponse<String> shed(String body, @Nullable String authorization) throws Exception {
+        HttpRequest post = request("/commands/shed", authorization)
+                .POST(BodyPublishers.ofString(body))
+                .build();
+        return http.send(post, BodyHandlers.ofString());
+    }
+
+    @Test
+    void sheddingNeedsAllPermissionsOnTheRoot() throws Exception {
+        start();
+        BlockingClient owner = connect("owner");
+        String all = "{\"percentage\":100}";
+        assertThat(shed(all, null).statusCode()).isEqualTo(401);
+
+        for (int missing = 1; missing < Permission.ALL; missing <<= 1) {
+            owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL - missing), owner(Permission.ALL)), -1));
+            assertThat(shed(all, STRANGER).statusCode()).isEqualTo(403);
+        }
+
+        owner.ping();
+        assertThat(shed(all, OWNER).body()).contains("\"connections_shed\" : 1,");
+    }
+
+    @Test
+    void sheddingIsClosedToCallersThatTheClientPortWouldReject() throws Exception {
+        start(REQUIRED);
+
+        assertThat(shed("{\"percentage\":0}", "ip").statusCode()).isEqualTo(403);
+        assertThat(shed("{\"percentage\":0}", SUPER).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void sheddingClosesItsShareOfTheConnectionsAndKeepsTheirSessions() throws Exception {
+        start("maxClientCnxns=0");
+        for (int i = 0; i < 300; i++) {
+            connect("owner").ask(create("/e" + i, EPHEMERAL, world(Permission.ALL)));
+        }
+
+        assertThat(JsonValue.object(shed("{ \"why\": \"a, b\", \"percentage\" : 90 }\n", "ip")
+                        .body()))
+                .containsEntry("command", "shed_connections")
+                .containsEntry("error", null)
+                .hasEntrySatisfying(
+                        "connections_shed", count -> assertThat(count).hasToString("270"))
+                .hasEntrySatisfying(
+                        "percentage_requested", share -> assertThat(share).hasToString("90"));
+
+        int closed = 0;
+        for (int i = 0; i < 300; i++) {
+            try {
+                clients.get(i).ping();
+            } catch (IOException shed) {
+                closed++;
+                try (BlockingClient resumed = clients.get(i).reconnect()) {
+                    resumed.ask(new Request.GetData("/e" + i, false));
+                }
+            }
+        }
+        assertThat(closed).isEqualTo(270);
+    }
+
+    @Test
+    void sheddingRejectsBadInputAndClosesNothing() throws Exception {
+        start();
+        BlockingClient client = connect("owner");
+
+        for (String value : List.of("-1", "101", "99999999999", "\"all\"", "null", "true", "[100]", "100,", "")) {
+            assertThat(shed("{\"percentage\":" + value + "}", SUPER).statusCode())
+                    .as(value)
+                    .isEqualTo(400);
+        }
+        for (String body : List.of("", "100", "{}", "{\"percent\":100}", "{\"percentage\":100", " ".repeat(100_000))) {
+            HttpResponse<String> response = shed(body, SUPER);
+            assertThat(response.statusCode()).as(body).isEqualTo(400);
+            assertThat(response.body()).contains("percentage");
+        }
+        assertThat(status("shed_connections", SUPER)).isEqualTo(405);
+        assertThat(shed("{\"percentage\":\"0\"}", SUPER).body()).contains("\"connections_shed\" : 0,");
+        client.ping();
     }
 
     @Test

@@ -54,6 +54,7 @@ final class Inventory {
         List<String> routes = new ArrayList<>(List.of("admin /commands", "admin /console/"));
         routes.addAll(find("admin ", read(SERVER + "admin/AdminPort.java"), "case \"(/[^\"]*)\""));
         constant("admin.DatabaseCommands", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
+        constant("admin.ShedCommand", "NAMES").forEach(name -> routes.add("admin /commands/" + name));
         var names = ReflectionSupport.findMethod(serverClass("admin.Commands"), "names")
                 .orElseThrow();
         ((List<?>) ReflectionSupport.invokeMethod(names, null)).forEach(name -> routes.add("admin /commands/" + name));

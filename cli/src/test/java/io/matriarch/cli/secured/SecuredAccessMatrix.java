@@ -255,6 +255,15 @@ class SecuredAccessMatrix extends SecuredFixture {
         admin.get(url).ok();
     }
 
+    @Test
+    void onlyAdministratorsShedConnections() throws Exception {
+        String url = ensemble.adminUrl(1) + "/commands/shed_connections";
+        String body = "{\"percentage\":0}";
+        stranger.send("POST", url, body).assertRefused();
+        owner.send("POST", url, body).assertRefused();
+        admin.send("POST", url, body).ok();
+    }
+
     @ParameterizedTest(name = "{0}")
     @Covers("console {0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -446,6 +446,18 @@ class SecuredCommandsMatrix extends SecuredFixture {
     }
 
     @Test
+    @Covers("admin /commands/shed_connections")
+    void shedConnections() throws Exception {
+        int leader = ensemble.leader();
+        try (RawClient client = owner.connect(leader)) {
+            client.sync(ZNODE);
+            String url = ensemble.adminUrl(leader) + "/commands/shed_connections";
+            assertThat(admin.send("POST", url, "{\"percentage\":100}").ok())
+                    .containsPattern("\"connections_shed\" : [1-9]");
+        }
+    }
+
+    @Test
     @Covers("admin /commands/restore")
     @Order(LAST)
     void databaseRestore() throws Exception {

@@ -121,7 +121,7 @@ public final class AdminPort implements HttpHandler {
         }
         String name = request.path().substring(url.length() + 1);
         Command command = Commands.named(name);
-        if (command == null && DatabaseCommands.named(name) == null) {
+        if (command == null && DatabaseCommands.named(name) == null && !ShedCommand.isNamed(name)) {
             // Compat: errors have status 200, here and below.
             return done(json(200, Command.page(name, Map.of(Command.ERROR, "Unknown command: " + name))));
         }
@@ -129,7 +129,9 @@ public final class AdminPort implements HttpHandler {
             return done(json(200, Command.notServing(name)));
         }
         if (command == null) {
-            return databaseCommands.answer(name, request, running);
+            return ShedCommand.isNamed(name)
+                    ? ShedCommand.answer(name, request, running)
+                    : databaseCommands.answer(name, request, running);
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return done(HttpAnswer.text(405, "the command " + name + " requires the GET method\n")
@@ -186,7 +188,8 @@ public final class AdminPort implements HttpHandler {
     }
 
     private String links() {
-        return Stream.concat(Commands.names().stream(), DatabaseCommands.NAMES.stream())
+        return Stream.of(Commands.names(), DatabaseCommands.NAMES, ShedCommand.NAMES)
+                .flatMap(List::stream)
                 .sorted()
                 .map(name -> "<a href=\"" + settings.commandUrl() + "/" + name + "\">" + name + "</a>\n<br/>\n")
                 .collect(Collectors.joining());

@@ -171,6 +171,13 @@ public interface AskedServer extends MonitoredServer {
                     new UnsupportedOperationException("this server has no four-letter words"));
         }
 
+        /** Closes {@code percentage} percent of the client connections, but not their sessions, and returns their number. */
+        @Internal
+        default CompletableFuture<Integer> shedConnections(int percentage) {
+            return CompletableFuture.failedFuture(
+                    new UnsupportedOperationException("this server cannot shed connections"));
+        }
+
         /** Returns the recent events of a session on this server. */
         @Internal
         default List<SessionEvent> sessionEvents(long sessionId) {

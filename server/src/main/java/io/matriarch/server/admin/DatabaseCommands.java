@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,7 +74,14 @@ final class DatabaseCommands {
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
         return Command.ask(server, now -> {
                     AdminCaller caller = AdminCaller.at(now.config(), request);
-                    HttpAnswer refusal = refusal(name, request.header("Authorization"), caller, now);
+                    HttpAnswer refusal = refusal(
+                            name,
+                            request,
+                            caller,
+                            now,
+                            tree -> "snapshot".equals(named(name))
+                                    ? caller.whyNotReadAll(tree)
+                                    : caller.whyNotChangeAll(tree));
                     return refusal != null
                             ? CompletableFuture.completedFuture(refusal)
                             : permitted(String.valueOf(named(name)), request, caller, server, now);
@@ -81,8 +89,18 @@ final class DatabaseCommands {
                 .thenCompose(answer -> answer);
     }
 
-    private static @Nullable HttpAnswer refusal(
-            String name, @Nullable String proof, AdminCaller caller, AskedServer.Now now) {
+    /**
+     * Authenticates the caller of a command that needs all permissions on the root. Returns the error response, or null if it may proceed.
+     *
+     * @param policy returns why even a caller with these permissions is denied, or null if it is not
+     */
+    static @Nullable HttpAnswer refusal(
+            String name,
+            HttpRequest request,
+            AdminCaller caller,
+            AskedServer.Now now,
+            Function<DataTree, @Nullable String> policy) {
+        String proof = request.header("Authorization");
         if (!Command.isServing(now)) {
             return error(200, name, Command.NOT_SERVING);
         }
@@ -96,7 +114,7 @@ final class DatabaseCommands {
         if (!caller.controlsRoot(tree)) {
             return error(403, name, "Not authorized");
         }
-        String reason = "snapshot".equals(named(name)) ? caller.whyNotReadAll(tree) : caller.whyNotChangeAll(tree);
+        String reason = policy.apply(tree);
         return reason == null ? null : error(403, name, AdminCaller.denial(reason));
     }
 

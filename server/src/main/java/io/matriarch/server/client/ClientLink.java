@@ -287,6 +287,16 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         closeForLimit(reason);
     }
 
+    /** Returns whether this is an open connection of a client other than the console. */
+    boolean canBeShed() {
+        return phase == Phase.FRAMES && ticket == null;
+    }
+
+    /** Closes the connection as a network failure would, so that the client resumes its session. */
+    void shed() {
+        fail("closed by the admin command shed_connections");
+    }
+
     private void closeForLimit(String reason) {
         if (phase == Phase.FRAMES) {
             port.events().add(new Event.ClientEvicted(requiredId()));

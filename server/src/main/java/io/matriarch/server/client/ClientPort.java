@@ -493,6 +493,12 @@ public final class ClientPort {
         return secure.port();
     }
 
+    /** Closes {@code percentage} percent of the connections, but not their sessions, and returns their number. */
+    @Internal
+    public CompletableFuture<Integer> shed(int percentage) {
+        return ConnectionShedder.shed(connections.copy(), percentage, nextTurn);
+    }
+
     /** Returns the identities from the client's TLS certificate. */
     List<Id> identities(Conduit conduit) {
         return tls != null && conduit instanceof ChannelConduit netty

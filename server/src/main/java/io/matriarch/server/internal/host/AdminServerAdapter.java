@@ -206,6 +206,11 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     }
 
     @Override
+    public CompletableFuture<Integer> shedConnections(int percentage) {
+        return clients.shed(percentage);
+    }
+
+    @Override
     public String obstacle() {
         String reason = waiting == null ? null : waiting.reason();
         return reason == null ? "is starting" : "is not serving: " + reason;
