@@ -157,6 +157,28 @@ class MatriarchServerTest {
     }
 
     @Test
+    void purgeRepeatsAtAnIntervalBelowAnHour() throws Exception {
+        Path version2 = dir.resolve("version-2");
+        MatriarchServer.start(config().build()).close();
+        byte[] snapshot = Files.readAllBytes(version2.resolve("snapshot.0"));
+        for (int zxid = 2; zxid <= 4; zxid++) {
+            Files.write(version2.resolve("snapshot." + zxid), snapshot);
+        }
+        Path file = Files.writeString(
+                dir.resolve("zoo.cfg"),
+                "dataDir=" + dir + "\nclientPort=0\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
+                        + "autopurge.purgeInterval=20ms\n");
+
+        try (MatriarchServer server = MatriarchServer.start(ServerConfig.load(file))) {
+            assertThat(server.awaitServing(TIMEOUT)).isTrue();
+            for (int round = 0; round < 3; round++) {
+                Path surplus = Files.write(version2.resolve("snapshot.1"), snapshot);
+                await().atMost(TIMEOUT).until(() -> !Files.exists(surplus));
+            }
+        }
+    }
+
+    @Test
     void invalidFileEndsTheProcessWithExitCode2() throws IOException {
         Path file = dir.resolve("zoo.cfg");
         Files.writeString(file, "clientPort=none\n");

@@ -102,9 +102,11 @@ public final class DataKeys {
             .lenient()
             .doc("The server logs a warning when an fsync of the transaction log takes longer than this.")
             .explain("a warning is logged when an fsync takes longer than {time}");
-    static final Key<Integer> PURGE_INTERVAL = SECTION.integer("autopurge.purgeInterval", 0, "hours")
+    static final Key<Long> PURGE_INTERVAL = SECTION.key("autopurge.purgeInterval", new IntervalSyntax(), 0L)
             .fileOnlyInZooKeeper()
-            .doc("The server deletes old snapshots and logs at this interval. 0 disables purging.")
+            .doc("The server deletes old snapshots and logs at this interval. 0 disables purging. The value is a"
+                    + " number of hours, or has one of the units `ms`, `s`, `m`, `h` and `d`, as in `30m`. ZooKeeper"
+                    + " before 3.10 does not start with a unit.")
             .explain(Effect.PURGE);
     static final Key<Integer> RETAINED_SNAPSHOTS = SECTION.integer(
                     "autopurge.snapRetainCount", Purge.MIN_RETAINED, "snapshots")
@@ -136,7 +138,18 @@ public final class DataKeys {
                 settings.get(CREATE_DATABASE),
                 settings.get(TRUST_EMPTY),
                 settings.get(RETAINED_SNAPSHOTS),
-                settings.get(PURGE_INTERVAL));
+                wholeHours(settings.get(PURGE_INTERVAL)));
+    }
+
+    /** Rounds up, so that a short interval does not look like disabled purging. */
+    private static int wholeHours(long millis) {
+        return (int) -Math.floorDiv(-millis, IntervalSyntax.HOUR_MILLIS);
+    }
+
+    /** Returns the exact interval between purges; 0 or less if purging is disabled. A configuration built in code has whole hours. */
+    public static long purgeIntervalMillis(ServerConfig config) {
+        long configured = config.get(PURGE_INTERVAL);
+        return configured > 0 ? configured : config.storage().purgeIntervalHours() * IntervalSyntax.HOUR_MILLIS;
     }
 
     static void checkAutocreate(Settings settings) {
@@ -184,10 +197,10 @@ public final class DataKeys {
                             : "snapshots are compressed with "
                                     + config.storage().compression().name().toLowerCase(Locale.ROOT);
                 case PURGE -> {
-                    int hours = config.storage().purgeIntervalHours();
-                    yield hours <= 0
+                    long millis = purgeIntervalMillis(config);
+                    yield millis <= 0
                             ? "old snapshots and logs are never purged: the disk fills up unless you delete them"
-                            : "old snapshots and logs are purged every " + (hours == 1 ? "hour" : hours + " hours");
+                            : "old snapshots and logs are purged every " + IntervalSyntax.describe(millis);
                 }
                 case RETENTION ->
                     config.storage().retainedSnapshots()

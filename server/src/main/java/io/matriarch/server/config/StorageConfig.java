@@ -13,7 +13,8 @@ import io.matriarch.storage.SnapshotCompression;
  *     that a member that lost its disk cannot outvote members that have the data
  * @param trustsLogWithoutSnapshot whether a log without a snapshot is treated as the complete history
  * @param retainedSnapshots the number of snapshots that a purge keeps; at least 3
- * @param purgeIntervalHours the hours between purges; 0 or less disables purging
+ * @param purgeIntervalHours the hours between purges; 0 or less disables purging. If zoo.cfg gives the interval in a smaller unit,
+ *     this is rounded up to whole hours, and the server uses the exact interval
  */
 public record StorageConfig(
         long maxLogFileBytes,

@@ -1,5 +1,6 @@
 package io.matriarch.server.internal.disk;
 
+import io.matriarch.server.config.DataKeys;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.storage.Purge;
 import io.matriarch.storage.RealFileSystem;
@@ -7,6 +8,7 @@ import io.matriarch.storage.StorageException;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -31,6 +33,9 @@ public final class AutoPurge {
     /** Triggers the next purge early. */
     private final Semaphore wakeups = new Semaphore(0);
 
+    /** The findings of the last purge. They are not logged again, because the interval can be milliseconds. */
+    private List<String> reported = List.of();
+
     private AutoPurge(
             ServerId self, Executor storageThread, CompletableFuture<?> halted, Purge purge, long intervalMillis) {
         this.self = self;
@@ -45,15 +50,15 @@ public final class AutoPurge {
     public // releasing a permit cannot fail
     static void begin(
             ServerConfig config, DiskSpaceMonitor diskSpace, Executor storageThread, CompletableFuture<?> halted) {
-        int hours = config.storage().purgeIntervalHours();
-        if (hours <= 0) {
+        long intervalMillis = DataKeys.purgeIntervalMillis(config);
+        if (intervalMillis <= 0) {
             return;
         }
         Purge purge = new Purge(
                 new RealFileSystem(),
                 StorageSetup.options(config),
                 config.storage().retainedSnapshots());
-        AutoPurge auto = new AutoPurge(config.self(), storageThread, halted, purge, TimeUnit.HOURS.toMillis(hours));
+        AutoPurge auto = new AutoPurge(config.self(), storageThread, halted, purge, intervalMillis);
         diskSpace.whenPurgeMayHelp(auto.wakeups::release);
         halted.whenComplete((reason, failure) -> auto.wakeups.release());
         Thread thread = new Thread(auto::run, "matriarch-" + config.self() + "-purge");
@@ -77,7 +82,7 @@ public final class AutoPurge {
     private void once() {
         try {
             Purge.Plan plan = purge.plan();
-            for (String broken : plan.broken()) {
+            for (String broken : unreported(plan.broken())) {
                 LOG.warn(
                         "server {}: snapshot {} cannot be read and does not count as a retained snapshot;"
                                 + " inspect it with 'matriarch snapshot'",
@@ -85,11 +90,30 @@ public final class AutoPurge {
                         broken);
             }
             if (!plan.removable().isEmpty()) {
-                storageThread.execute(() -> perform(plan));
+                // Purge is not thread-safe, and plans must not queue up behind a slow disk.
+                CompletableFuture<Boolean> performed = new CompletableFuture<>();
+                storageThread.execute(() -> {
+                    try {
+                        perform(plan);
+                    } finally {
+                        performed.complete(true);
+                    }
+                });
+                CompletableFuture.anyOf(performed, halted)
+                        .exceptionally(failure -> false)
+                        .join();
             }
         } catch (IOException | StorageException e) {
-            LOG.warn("server {}: cannot purge old snapshots and logs, will retry later: {}", self, e.toString());
+            for (String failure : unreported(List.of(e.toString()))) {
+                LOG.warn("server {}: cannot purge old snapshots and logs, will retry later: {}", self, failure);
+            }
         }
+    }
+
+    private List<String> unreported(List<String> findings) {
+        List<String> earlier = reported;
+        reported = findings;
+        return findings.stream().filter(finding -> !earlier.contains(finding)).toList();
     }
 
     private void perform(Purge.Plan plan) {
