@@ -139,6 +139,14 @@ final class ConfigKeys {
         return key != null && isSupported(name) && key.source() != Key.Source.FILE;
     }
 
+    /** Returns whether {@code -Dname} is one of the server's settings. */
+    static boolean isUnprefixedOption(String name) {
+        Key<?> key = BY_NAME.get(name);
+        return key == null
+                ? PROCESS_OPTIONS.contains(name)
+                : key.source() == JVM_OPTION || key.source() == Key.Source.ANY;
+    }
+
     /** Returns whether the name is allowed in a dynamic configuration file. Compat: group and weight match without the dot. */
     static boolean isMembership(String name) {
         return name.startsWith("server.") || name.startsWith("group") || name.startsWith("weight");

@@ -108,6 +108,11 @@ final class IgnoredZooKeeperKeys {
         return EXACT.keySet();
     }
 
+    /** Returns the prefixes of the keys that are listed as families. */
+    static Set<String> prefixes() {
+        return BY_PREFIX.keySet();
+    }
+
     /** Returns whether the setting is obsolete or matches the built-in behavior. */
     static boolean isHarmless(String key, String value) {
         return OBSOLETE.contains(key)
