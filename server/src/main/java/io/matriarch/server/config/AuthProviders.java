@@ -37,7 +37,11 @@ final class AuthProviders {
             // Compat: listing the provider explicitly enables it even if it is disabled.
             hasDigest |= provider.equals(ZOOKEEPER_PACKAGE + "DigestAuthenticationProvider");
             int first = settings.problems().size();
-            addProvider(key, provider);
+            if (TrailingComment.isIn(provider)) {
+                settings.add(key, TrailingComment.ADVICE);
+            }
+            // A scheme that another line requires must not be reported as missing too.
+            addProvider(key, TrailingComment.removeFrom(provider));
             settings.attribute(Restriction.PLUGIN, first);
         }
     }

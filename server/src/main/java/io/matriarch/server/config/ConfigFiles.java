@@ -55,8 +55,8 @@ final class ConfigFiles {
             settings.addMember(setting);
         } else if (isDynamic) {
             settings.problems()
-                    .add(setting.problem(
-                            "a dynamic configuration file can contain only server., group" + " and weight keys"));
+                    .add(setting.problem("a dynamic configuration file can contain only server., group and weight keys"
+                            + KeyAdvice.forMemberLine(key)));
         } else if (ConfigKeys.isSupported(key)) {
             settings.add(setting);
         } else {
@@ -70,7 +70,7 @@ final class ConfigFiles {
         settings.addWithoutEffect(key);
         if (!IgnoredZooKeeperKeys.isHarmless(key, setting.value())) {
             settings.warnings().add(setting.problem(KeyAdvice.forLine(setting)));
-            String nearest = IgnoredZooKeeperKeys.meaningOf(key) == null ? KeySpelling.suggestionFor(key) : null;
+            String nearest = KeyAdvice.meantBy(key).stream().findFirst().orElse(null);
             if (nearest != null && !key.startsWith(Settings.PREFIX) && !ConfigKeys.isJvmOption(nearest)) {
                 settings.addMisspelled(nearest, setting);
             }

@@ -25,6 +25,7 @@ final class GroupLines {
     private final Map<ServerId, Setting> groupOf = new TreeMap<>();
     private final SortedMap<Long, Set<ServerId>> groups = new TreeMap<>();
     private final SortedMap<ServerId, Long> weights = new TreeMap<>();
+    private boolean isEachGroupRead = true;
 
     GroupLines(Collection<MemberConfig> members, List<String> problems, List<String> warnings) {
         members.forEach(member -> this.members.put(member.sid(), member));
@@ -47,7 +48,8 @@ final class GroupLines {
                 firstWeight = firstWeight == null ? setting : firstWeight;
                 readWeight(setting);
             } else if (!setting.key().startsWith("server.")) {
-                problems.add(setting.problem("the key must be group.N or weight.N, where N is a number"));
+                problems.add(setting.problem("the key must be group.N or weight.N, where N is a number"
+                        + KeyAdvice.forMemberLine(setting.key())));
             }
         }
         if (firstGroup == null) {
@@ -57,7 +59,9 @@ final class GroupLines {
             }
             return null;
         }
-        checkEveryParticipantIsGrouped(firstGroup);
+        if (isEachGroupRead) {
+            checkEveryParticipantIsGrouped(firstGroup);
+        }
         QuorumGroups read = new QuorumGroups(groups, weights);
         if (problems.size() == known && groups.values().stream().allMatch(group -> read.weightOf(group) == 0)) {
             problems.add(firstGroup.problem("every group has weight 0, so no quorum is possible; give at least one"
@@ -77,6 +81,7 @@ final class GroupLines {
                 }
             } catch (NumberFormatException e) {
                 problems.add(setting.problem("must be a colon-separated list of server ids, such as 1:2:3"));
+                isEachGroupRead = false;
                 return;
             }
         }

@@ -1,7 +1,9 @@
 package io.matriarch.server.config;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -13,28 +15,64 @@ final class KeyAdvice {
     /** The options that ZooKeeper's scripts set for its logging configuration. */
     private static final Pattern LOGGING = Pattern.compile("\\w*log\\..*|.*logger");
 
+    /** A setting that was copied from a shell script or a YAML list, so that the word before it has become the key. */
+    private static final Pattern COPIED = Pattern.compile("(?:export|set|-)=(-?[\\w.-]+)\\h*[=:].*");
+
     private KeyAdvice() {}
 
     /** Returns the warning for a line whose key is not supported. */
     static String forLine(Setting line) {
-        String warning = explain(line.key(), line.value(), false);
+        Matcher copied = COPIED.matcher(line.key() + "=" + line.value());
+        List<String> inner = copied.matches() ? meantBy(copied.group(1)) : List.of();
+        String warning = inner.isEmpty() ? explain(line.key(), line.value(), false) : suggest(inner, false);
         return warning == null ? UNKNOWN + "check the spelling" : warning;
+    }
+
+    /** Returns the addition to the error about a key where only server, group and weight lines are possible. */
+    static String forMemberLine(String key) {
+        return meantBy(key).stream()
+                .filter(ConfigKeys::isMembership)
+                .map(name -> "; did you mean " + name + "?")
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the warning for a system property; null if it works, or can be meant for other code in this process. */
     static @Nullable String forOption(String name, String value) {
-        if (!name.startsWith(Settings.PREFIX)) {
-            if (!hasOwnNamespace(name) || ConfigKeys.isJvmOption(name)) {
-                return null;
-            }
-            return KeySpelling.withinOneEdit(name) == null ? null : explain(name, value, true);
+        boolean isPrefixed = name.startsWith(Settings.PREFIX);
+        String key = isPrefixed ? name.substring(Settings.PREFIX.length()) : name;
+        boolean isSilent = isPrefixed
+                ? ConfigKeys.isSupported(key)
+                        || IgnoredZooKeeperKeys.isHarmless(key, value)
+                        || LOGGING.matcher(key).matches()
+                : ConfigKeys.isJvmOption(name) || ConfigKeys.isUnprefixedOption(name) || !KeySpelling.isForServer(name);
+        if (isSilent || KeySpelling.isKafkaKey(name)) {
+            return null;
         }
-        String key = name.substring(Settings.PREFIX.length());
-        boolean isSilent = ConfigKeys.isSupported(key)
-                || IgnoredZooKeeperKeys.isHarmless(key, value)
-                || IgnoredZooKeeperKeys.isForClientsToo(key)
-                || LOGGING.matcher(key).matches();
-        return isSilent ? null : explain(name, value, true);
+        boolean isShared = !isPrefixed || IgnoredZooKeeperKeys.isForClientsToo(key);
+        return isShared && !resemblesKeyWithEffect(key) ? null : explain(name, value, true);
+    }
+
+    private static boolean resemblesKeyWithEffect(String key) {
+        for (KeySpelling.Match match : KeySpelling.nearest(key)) {
+            if ((match.isNear() || match.hasExtraPrefix()) && hasEffect(match.name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the real keys that an unsupported key can stand for, the most likely first. Empty for a key that ZooKeeper knows. */
+    static List<String> meantBy(String key) {
+        if (IgnoredZooKeeperKeys.names().contains(key)) {
+            return List.of();
+        }
+        // A family of ignored keys, such as metricsProvider.*, also matches the misspellings of its listed members.
+        boolean isInFamily = IgnoredZooKeeperKeys.meaningOf(key) != null;
+        return KeySpelling.nearest(key).stream()
+                .filter(match -> !isInFamily || match.isNear())
+                .map(KeySpelling.Match::name)
+                .toList();
     }
 
     /** Returns the addition to the warning about a repeated key. A second whitelist is usually meant to extend the first. */
@@ -56,13 +94,6 @@ final class KeyAdvice {
 
     private static Set<String> words(Setting line) {
         return new TreeSet<>(ClientKeys.FOUR_LETTER_WORDS.parse(line.value(), Set.of(), Settings.unset()));
-    }
-
-    private static boolean hasOwnNamespace(String name) {
-        return name.startsWith("matriarch.")
-                || name.startsWith("jute.")
-                || name.startsWith("znode.")
-                || name.startsWith("readonlymode.");
     }
 
     /** Says how to set the key {@code name} so that it is read, preferably in the place that the user chose. */
@@ -90,12 +121,28 @@ final class KeyAdvice {
         if (hasEffect(name)) {
             return (isOption ? "has no effect; " : "has no effect; in this file, ") + remedy(name, isOption);
         }
-        // A family of ignored keys, such as metricsProvider.*, also matches the misspellings of its supported members.
-        String meaning = IgnoredZooKeeperKeys.meaningOf(name);
-        String nearest = meaning == null ? KeySpelling.suggestionFor(name) : KeySpelling.withinOneEdit(name);
-        if (nearest == null) {
+        List<String> meant = meantBy(name);
+        if (meant.isEmpty()) {
+            String meaning = IgnoredZooKeeperKeys.meaningOf(name);
             return meaning == null ? null : "has no effect: " + meaning;
         }
+        return suggest(meant, isOption);
+    }
+
+    private static String suggest(List<String> meant, boolean isOption) {
+        String first = meant.stream().filter(KeyAdvice::hasEffect).findFirst().orElse(meant.get(0));
+        return suggest(first, isOption) + alternatives(meant, first);
+    }
+
+    /** Returns the addition that lists the other keys in {@code meant}, except those that are more qualified than {@code named}. */
+    static String alternatives(List<String> meant, String named) {
+        List<String> others = meant.stream()
+                .filter(name -> !name.equals(named) && KeySpelling.depthOf(name) <= KeySpelling.depthOf(named))
+                .toList();
+        return others.isEmpty() ? "" : " (also similar: " + String.join(", ", others) + ")";
+    }
+
+    private static String suggest(String nearest, boolean isOption) {
         if (!hasEffect(nearest)) {
             return UNKNOWN + nearest + " has none either: " + IgnoredZooKeeperKeys.meaningOf(nearest);
         }
@@ -108,6 +155,6 @@ final class KeyAdvice {
     private static boolean hasEffect(String name) {
         return ConfigKeys.isSupported(name)
                 || ConfigKeys.isJvmOption(name)
-                || name.matches("(server|group|weight)\\.\\d+");
+                || name.matches("(server|group|weight)\\.(\\d+|N)");
     }
 }

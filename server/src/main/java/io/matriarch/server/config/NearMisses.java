@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -31,7 +32,7 @@ final class NearMisses {
         this.config = config;
     }
 
-    /** Checks the lines of the file, the JVM options with these names, and the values of the protective keys. */
+    /** Checks the lines of the file, the JVM options with these names, and the values of the protective keys, and comments. */
     void check(Collection<String> options) {
         settings.lines().forEach(this::checkLine);
         options.stream().sorted().forEach(this::checkOption);
@@ -49,6 +50,7 @@ final class NearMisses {
                         "the value must be true or false" + Syntax.remedyFor(value));
             }
         }
+        new CommentCheck(settings).check();
     }
 
     private void checkLine(Setting line) {
@@ -60,7 +62,7 @@ final class NearMisses {
             boolean isGlued = line.value().isEmpty() && glued.matches();
             Key<?> meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
             if (meant != null && isLost(meant, isGlued ? glued.group(2) : line.value())) {
-                refuse(line.problem(""), remedy(meant, false) + Syntax.remedyFor(line.key()));
+                refuse(line.problem(""), remedy(meant, line.key(), false));
             }
         }
         Key<?> inner = lostInside(line.value());
@@ -79,7 +81,7 @@ final class NearMisses {
         }
         Key<?> meant = KeySpelling.ofProperty(name);
         if (meant != null && isLost(meant, value)) {
-            refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Syntax.remedyFor(name));
+            refuse(Settings.optionText(name, value, ""), remedy(meant, name, true));
         }
         Key<?> inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
         if (inner != null) {
@@ -151,6 +153,13 @@ final class NearMisses {
     /** Returns the first word of a value in lowercase, without quotes, comments and invisible characters. */
     private static String bare(String value) {
         return value.toLowerCase(Locale.ROOT).replaceFirst("^[^a-z0-9]+", "").replaceFirst("(?s)[^a-z0-9.].*", "");
+    }
+
+    private static String remedy(Key<?> key, String typed, boolean isOption) {
+        List<String> others = KeyAdvice.meantBy(typed).stream()
+                .filter(name -> !key.equals(ConfigKeys.find(name)))
+                .toList();
+        return remedy(key, isOption) + KeyAdvice.alternatives(others, key.name()) + Syntax.remedyFor(typed);
     }
 
     private static String remedy(Key<?> key, boolean isOption) {

@@ -106,7 +106,7 @@ enum PathSyntax implements Syntax<Optional<Path>> {
             mistake(
                     ".*\\$[A-Za-z_{(].*|.*%[A-Za-z_]+%.*|.*`.*|.*\\{\\{.*|^<.*>$|^@.*@$",
                     "variables are not expanded in this file; use an absolute path");
-            mistake(".*\\s(#|//|;).*", "the comment would become part of the path; put it on a separate line");
+            mistake(".*" + TrailingComment.MARKER + ".*", TrailingComment.ADVICE);
             mistake(".*[;,]$", "the last character would become part of the path; remove it");
             mistake("^file:.*", "file: would become part of the path; remove that prefix");
             mistake(

@@ -59,9 +59,12 @@ public final class Secrets {
 
     /** Returns a message about {@code value}, which it may quote, or a substitute if a secret setting is joined to that value. */
     static String shownMessage(String value, String message) {
-        return JOINED_SECRET.matcher(value).find()
+        if (!JOINED_SECRET.matcher(value).find()) {
+            return message;
+        }
+        return JOINED_SECRET.matcher(TrailingComment.removeFrom(value)).find()
                 ? "seems to contain another setting with a secret; put each setting on its own line"
-                : message;
+                : TrailingComment.ADVICE;
     }
 
     /** Returns any line of a file with its value masked if it could be a secret. */
@@ -85,7 +88,8 @@ public final class Secrets {
         }
         if (name.endsWith("passwordpath")) {
             // A value without a path separator could be the password itself, entered by mistake.
-            return value.indexOf('/') >= 0 || value.indexOf('\\') >= 0;
+            String path = TrailingComment.removeFrom(value);
+            return path.indexOf('/') >= 0 || path.indexOf('\\') >= 0;
         }
         for (Key<?> declared : ConfigKeys.all()) {
             if (declared.name().equalsIgnoreCase(key)
@@ -99,11 +103,19 @@ public final class Secrets {
         if (isKnown(key)) {
             return true;
         }
-        String meant = KeySpelling.suggestionFor(key);
-        return meant == null
-                ? value.length() <= LONGEST_SHOWN
-                : !isDeclaredSecret(meant)
-                        && !SECRET.matcher(meant.toLowerCase(Locale.ROOT)).find();
+        boolean isSimilar = false;
+        for (KeySpelling.Match match : KeySpelling.nearest(key)) {
+            String meant = match.name();
+            if (isDeclaredSecret(meant)
+                    || SECRET.matcher(meant.toLowerCase(Locale.ROOT)).find()) {
+                return false;
+            }
+            // A family takes any suffix, which can be the name of a secret.
+            isSimilar |= ConfigKeys.effective().contains(meant)
+                    || ConfigKeys.isMembership(meant)
+                    || (match.isNear() && isKnown(meant));
+        }
+        return isSimilar || value.length() <= LONGEST_SHOWN;
     }
 
     private static boolean isDeclaredSecret(String name) {

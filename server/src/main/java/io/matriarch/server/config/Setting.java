@@ -21,7 +21,11 @@ record Setting(String file, int line, String key, String value) {
 
     /** Formats a message about this setting: file, line, key, value and {@code text}. */
     String problem(String text) {
-        return file + (line == 0 ? "" : ":" + line) + ": " + key + "=" + Secrets.shown(key, value) + ": "
-                + Secrets.shownMessage(value, text);
+        return subject() + Secrets.shownMessage(value, text);
+    }
+
+    /** Returns the text with which every message about this setting starts. */
+    String subject() {
+        return file + (line == 0 ? "" : ":" + line) + ": " + key + "=" + Secrets.shown(key, value) + ": ";
     }
 }

@@ -69,9 +69,58 @@ final class Settings implements ConfigErrorSink {
 
     /** Returns the errors sorted by their line in zoo.cfg. Errors without such a line come last, in the order found. */
     List<String> orderedProblems() {
-        List<String> ordered = new ArrayList<>(problems);
+        List<String> ordered = explained(problems);
         ordered.sort(Comparator.comparingInt(this::lineOf));
         return ordered;
+    }
+
+    /** Replaces the errors that a trailing comment has caused with one error that names it. */
+    private List<String> explained(List<String> errors) {
+        List<String> explained = new ArrayList<>();
+        for (String error : errors) {
+            String cause = new CommentCheck(this).explain(error);
+            if (cause.equals(error) || !explained.contains(cause)) {
+                explained.add(cause);
+            }
+        }
+        return explained;
+    }
+
+    /**
+     * A value that the server reads.
+     *
+     * @param line the line that sets it; null for a JVM option
+     * @param name the key of the line, or the full name of the option
+     */
+    record Given(@Nullable Setting line, String name, String value) {
+        String key() {
+            return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
+        }
+
+        /** Returns the text with which every message about this value starts. */
+        String subject() {
+            return line == null ? optionText(name, value, "") : line.subject();
+        }
+    }
+
+    /** Returns the lines and JVM options that set supported keys and are not overridden. */
+    List<Given> given() {
+        List<Given> given = new ArrayList<>();
+        for (Map<String, Setting> byKey : List.of(settings, memberSettings)) {
+            for (Setting line : byKey.values()) {
+                given.add(new Given(line, line.key(), line.value()));
+            }
+        }
+        for (String name : options) {
+            Given option = new Given(null, name, Objects.requireNonNullElse(systemProperty(name), ""));
+            boolean isRead = name.startsWith(PREFIX)
+                    ? ConfigKeys.isPrefixedOption(option.key())
+                    : ConfigKeys.isUnprefixedOption(name);
+            if (isRead && !settings.containsKey(option.key())) {
+                given.add(option);
+            }
+        }
+        return given;
     }
 
     private int lineOf(String problem) {
@@ -230,6 +279,7 @@ final class Settings implements ConfigErrorSink {
                         .add(problem);
             }
         }
+        refusals.replaceAll((id, errors) -> explained(errors));
         return refusals;
     }
 
@@ -289,7 +339,7 @@ final class Settings implements ConfigErrorSink {
         String key = property.startsWith(PREFIX) ? property.substring(PREFIX.length()) : "";
         String value = systemProperty(property);
         // Compat: in ZooKeeper, keys in the file override system properties.
-        if (value == null || isInFile(key)) {
+        if (value == null || isInFile(key) || settings.containsKey(property)) {
             return;
         }
         String warning = KeyAdvice.forOption(property, value);
@@ -334,9 +384,14 @@ final class Settings implements ConfigErrorSink {
         } else {
             text = key.source() == Key.Source.FILE && !has(key) ? null : text(key.name());
         }
+        int known = problems.size();
         T value = text == null && key.source() == Key.Source.ANY
                 ? key.parseUnprefixed(systemProperty(key.name()), this)
                 : key.parse(text, otherwise, this);
+        if (text != null && problems.size() > known && TrailingComment.isIn(text)) {
+            // The error stands. The intended value keeps it from causing errors on other lines.
+            value = key.parse(TrailingComment.removeFrom(text), otherwise, this);
+        }
         parsed.put(key, value);
         return value;
     }

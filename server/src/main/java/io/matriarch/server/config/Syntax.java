@@ -57,15 +57,13 @@ interface Syntax<T> {
     @Nullable
     T parse(Key<T> key, String text, Settings settings);
 
-    /** Returns a hint to append to an error if {@code value} contains quotes, a trailing comment or a character outside ASCII. */
+    /** Returns a hint to append to an error if {@code value} contains quotes or a character outside ASCII. */
     static String remedyFor(String value) {
         if (value.startsWith("\"") || value.startsWith("'")) {
             return "; remove the quotes";
         }
-        if (value.contains("#")) {
-            return "; put the comment on a separate line";
-        }
-        for (int i = 0; i < value.length(); i++) {
+        int length = TrailingComment.removeFrom(value).length();
+        for (int i = 0; i < length; i++) {
             if (value.charAt(i) > '~') {
                 return "; retype it without invisible or non-ASCII characters";
             }
