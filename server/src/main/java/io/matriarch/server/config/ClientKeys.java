@@ -124,7 +124,7 @@ final class ClientKeys {
                     settings.warn(
                             key,
                             "'" + word + "' is not a four-letter word and is ignored"
-                                    + (remedy.isEmpty()
+                                    + (remedy.isEmpty() && !TrailingComment.isIn(listed)
                                             ? "; separate words with commas, or use * to allow all"
                                             : remedy));
                 }
