@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import io.matriarch.server.internal.disk.OversizedZnodes;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.disk.ObservedLoader;
@@ -65,10 +66,12 @@ public record DryStart(
             List<String> notices = new ArrayList<>(MisplacedData.check(config));
             notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
             notices.addAll(PeerAuthorization.advisories(config));
-            StorageLane lane = StorageLane.open(files, StorageSetup.options(config), loader);
+            OversizedZnodes oversized = new OversizedZnodes(loader, config.juteMaxBuffer());
+            StorageLane lane = StorageLane.open(files, StorageSetup.options(config), oversized);
             MatriarchServer.refuseLoneServerWithoutDatabase(config, lane);
             readMembers(config, files, notices);
             notices.addAll(lane.notices());
+            oversized.warning(loader.recovered().tree()).ifPresent(notices::add);
             lane.close();
             return new DryStart(null, 0, notices, summary(loader.recovered()));
         } catch (StorageException e) {

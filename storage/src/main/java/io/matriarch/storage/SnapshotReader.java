@@ -1,5 +1,6 @@
 package io.matriarch.storage;
 
+import io.matriarch.wire.TooLargeException;
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
@@ -128,6 +129,8 @@ final class SnapshotReader {
         } catch (ZipException | EOFException broken) {
             throw new MalformedException(
                     "invalid " + (file.isSnappy() ? "snappy" : "gzip") + " data: " + broken.getMessage());
+        } catch (TooLargeException large) {
+            throw new MalformedException(large.getMessage() + LogReader.FIXED_LIMIT_ADVICE);
         }
     }
 

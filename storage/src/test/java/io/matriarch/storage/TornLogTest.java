@@ -3,6 +3,7 @@ package io.matriarch.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.junit.VerifyTier;
@@ -399,6 +400,17 @@ class TornLogTest {
         files.put(LOG, log);
 
         assertThatThrownBy(() -> Histories.recover(files)).hasMessageContaining(problem);
+    }
+
+    @Test
+    void aCompleteRecordAboveTheFormatsLimitIsToldApartFromDamage() {
+        int length = LogFormat.MAX_PAYLOAD_BYTES + 1;
+        byte[] log = Arrays.copyOf(log(), startOf(0) + LogFormat.RECORD_OVERHEAD_BYTES + length);
+        ByteBuffer.wrap(log).putInt(startOf(0) + Long.BYTES, length);
+        log[log.length - 1] = LogFormat.END_MARK;
+
+        assertThatThrownBy(() -> Histories.recover(with(log)))
+                .hasMessageContainingAll(length + " bytes", LogFormat.MAX_PAYLOAD_BYTES + " bytes", "jute.maxbuffer");
     }
 
     @ParameterizedTest

@@ -205,7 +205,9 @@ public final class JuteReader {
     }
 
     private void checkLength(int length, String what) {
-        if (length < -1 || length > lengthLimit) {
+        if (length > lengthLimit) {
+            throw new TooLargeException(what, length, lengthLimit, position() - 4);
+        } else if (length < -1) {
             throw new MalformedException("unreasonable " + what + " length " + length, position() - 4);
         }
     }

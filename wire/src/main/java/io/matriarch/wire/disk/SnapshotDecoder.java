@@ -1,5 +1,6 @@
 package io.matriarch.wire.disk;
 
+import io.matriarch.wire.TooLargeException;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
@@ -187,12 +188,14 @@ public final class SnapshotDecoder {
         }
         in.readLong();
         int count = in.readInt();
-        if (count < -1 || (long) count * Acl.MIN_BYTES > lengthLimit) {
+        if ((long) count * Acl.MIN_BYTES > lengthLimit) {
+            throw new TooLargeException("ACL", (long) count * Acl.MIN_BYTES, lengthLimit, start);
+        } else if (count < -1) {
             throw new MalformedException("invalid ACL entry count " + count + " in a snapshot");
         }
         for (int i = 0; i < count; i++) {
             if (in.position() - start > lengthLimit) {
-                throw new MalformedException("ACL larger than " + lengthLimit + " bytes in a snapshot");
+                throw new TooLargeException("ACL", in.position() - start, lengthLimit, start);
             }
             if (in.remaining() < 4) {
                 return false;

@@ -145,7 +145,7 @@ class SnapshotTest {
         refuses("ffffffff", "table size -1");
         refuses("00000000 80000000", "table size");
         refuses("00000000 00000001 0000000000000001 ffffffff", "null ACL");
-        refuses("00000000 00000001 0000000000000001 7fffffff", "ACL entry count");
+        refuses("00000000 00000001 0000000000000001 7fffffff", "ACL length");
         refuses(empty + "ffffffff" + root, "null path");
         refuses(empty + "00000002 2f61 ffffffff" + "00".repeat(NodeRecord.FIXED_BYTES), "not with its root");
         refuses(empty + root + root, "second root");
