@@ -1,5 +1,10 @@
 package io.matriarch.server.config;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.List;
+import java.util.Collection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,15 +12,11 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Determines whether a host name refers to another machine. */
+/** Resolves host names, and determines whether they refer to this machine. */
 @FunctionalInterface
 interface LocalHosts {
     /** The timeout of a DNS lookup. */
@@ -30,54 +31,75 @@ interface LocalHosts {
     @Nullable
     String foreignAddressesOf(String host);
 
+    /** Returns the addresses of those {@code hosts} that resolve, the preferred address first. */
+    default Map<String, List<InetAddress>> addressesOf(Collection<String> hosts) {
+        return Map.of();
+    }
+
+    /** Returns whether a connection to {@code address} stays on this machine. */
+    default boolean hasAddress(InetAddress address) {
+        return isOnInterface(address);
+    }
+
     /** Returns an implementation that uses the system resolver, with the given timeout, and this machine's network interfaces. */
     static LocalHosts bySystem(int limitMillis) {
-        return host -> {
-            InetAddress[] addresses = resolve(host, limitMillis);
-            boolean isForeign = addresses.length > 0 && Arrays.stream(addresses).noneMatch(LocalHosts::isOurs);
-            return isForeign
-                    ? Arrays.stream(addresses).map(InetAddress::getHostAddress).collect(Collectors.joining(", "))
-                    : null;
+        return new LocalHosts() {
+            @Override
+            public @Nullable String foreignAddressesOf(String host) {
+                List<InetAddress> addresses = addressesOf(List.of(host)).get(host);
+                return addresses == null || addresses.stream().anyMatch(address -> isOnInterface(address) || canBind(address))
+                        ? null
+                        : addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
+            }
+
+            @Override
+            public Map<String, List<InetAddress>> addressesOf(Collection<String> hosts) {
+                return resolve(hosts, limitMillis);
+            }
         };
     }
 
     /** Returns whether a listener would use the same address for both names. */
     static boolean isSameAddress(String one, String other) {
-        InetAddress[] first = resolve(one, LOOKUP_MILLIS);
-        InetAddress[] second = resolve(other, LOOKUP_MILLIS);
-        return first.length > 0 && second.length > 0 && first[0].equals(second[0]);
+        Map<String, List<InetAddress>> found = resolve(List.of(one, other), LOOKUP_MILLIS);
+        List<InetAddress> first = found.get(one);
+        List<InetAddress> second = found.get(other);
+        return first != null && second != null && first.get(0).equals(second.get(0));
     }
 
-    private static InetAddress[] resolve(String host, int limitMillis) {
-        CompletableFuture<InetAddress[]> found = new CompletableFuture<>();
-        // An unresponsive DNS server can block a lookup for minutes. Startup must not wait that long.
-        Thread lookup = new Thread(() -> lookUp(host, found), "matriarch-own-address");
-        lookup.setDaemon(true);
-        lookup.start();
+    /** An unresponsive DNS server can block a lookup for minutes, so the lookups run in parallel and share one timeout. */
+    private static Map<String, List<InetAddress>> resolve(Collection<String> hosts, int limitMillis) {
+        Map<String, List<InetAddress>> found = new ConcurrentHashMap<>();
+        CountDownLatch done = new CountDownLatch(hosts.size());
+        for (String host : hosts) {
+            Thread lookup = new Thread(() -> lookUp(host, found, done), "matriarch-own-address");
+            lookup.setDaemon(true);
+            lookup.start();
+        }
         try {
-            return found.get(limitMillis, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return new InetAddress[0];
+            done.await(limitMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new InetAddress[0];
         }
+        return Map.copyOf(found);
     }
 
-    private static void lookUp(String host, CompletableFuture<InetAddress[]> found) {
+    private static void lookUp(String host, Map<String, List<InetAddress>> found, CountDownLatch done) {
         try {
-            found.complete(InetAddress.getAllByName(host));
+            found.put(host, List.of(InetAddress.getAllByName(host)));
         } catch (UnknownHostException e) {
-            found.completeExceptionally(e);
+            // The host is left out.
+            return;
+        } finally {
+            done.countDown();
         }
     }
 
-    private static boolean isOurs(InetAddress address) {
+    private static boolean isOnInterface(InetAddress address) {
         try {
             return address.isAnyLocalAddress()
                     || address.isLoopbackAddress()
-                    || NetworkInterface.getByInetAddress(address) != null
-                    || canBind(address);
+                    || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException e) {
             // The interfaces cannot be listed. If the address is not local, binding will fail later.
             return true;

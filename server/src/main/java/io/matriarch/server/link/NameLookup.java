@@ -283,7 +283,7 @@ public final class NameLookup {
     }
 
     /** Runs {@code lookup} on the pool, and then {@code completion} on the event loop. Returns false if the queue is full. */
-    private <T> boolean inBackground(Supplier<T> lookup, Consumer<T> completion) {
+    <T> boolean inBackground(Supplier<T> lookup, Consumer<T> completion) {
         try {
             threads.execute(() -> {
                 T result = lookup.get();

@@ -1,5 +1,6 @@
 package io.matriarch.server.waiting;
 
+import java.util.stream.Collectors;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.internal.Internal;
@@ -52,6 +53,7 @@ public final class WaitWatch {
     private final Losses losses = new Losses();
 
     private @Nullable ScheduledFuture<?> alarm;
+    private Supplier<List<String>> suspicions = List::of;
     private long sinceNanos;
     /** The totals at the last warning or the first check. Null before, so that an ordinary failover reads no file. */
     private @Nullable CpuWait cpuBefore;
@@ -93,6 +95,12 @@ public final class WaitWatch {
         this.status = status;
         this.events = events;
         this.ways = ways;
+    }
+
+    /** Adds the sentences of {@code source} to each warning, because they may be the cause. */
+    @Internal
+    public void mention(Supplier<List<String>> source) {
+        suspicions = source;
     }
 
     /** Starts the timer, because this server may have stopped serving. Does nothing if the timer is already running. */
@@ -209,6 +217,7 @@ public final class WaitWatch {
             String text = losses.areMany(System.nanoTime())
                     ? losses.headline(seconds()) + report.details()
                     : report.text(seconds(), hasServed);
+            text += suspicions.get().stream().map(each -> ". Check " + each).collect(Collectors.joining());
             String hint = suggestsRecovery(report) ? ". If " + RECOVER_HINT : "";
             CpuWait cpu = CpuWait.ofThisThread();
             String starvation = cpuBefore == null ? "" : cpu.since(cpuBefore).advice();
